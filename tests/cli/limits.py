@@ -62,7 +62,7 @@ def check_interruption_within_an_event(t):
 
 def check_memory_limit(t):
     t.file("m.dve", MIXED)
-    answer = t.check("--memory", "20M", "m.dve", status=3)
+    answer = t.check("--memory", "40M" if t.is_sanitized() else "20M", "m.dve", status=3)  # a sanitizer takes over 20M itself
     assert answer["verdict"] == "inconclusive" and answer["guarantee"] == "partial" and "memory" in answer["limit"], answer
     for size in ["1M", "2M", "3M", "5M", "7M", "9M", "12M"]:
         done = t.run("check", "--memory", size, "m.dve", status=None)

@@ -71,7 +71,7 @@ static void wander(struct path *p, uint32_t steps) {
 
 static void test_path(void **state) {
   (void)state;
-  struct budget *budget = budget_open(64 << 20);
+  struct budget *budget = budget_open(0);
   struct path p = {.budget = budget};
   wander(&p, STEPS);
   path_free(&p);
@@ -83,7 +83,7 @@ static void test_path(void **state) {
 static void test_saved(void **state) {
   (void)state;
   char name[] = "/tmp/cairn-path-XXXXXX";
-  struct budget *budget = budget_open(64 << 20);
+  struct budget *budget = budget_open(0);
   struct path p = {.budget = budget}, again = {.budget = budget};
   struct sink *sink = sink_open(budget);
   close(mkstemp(name));

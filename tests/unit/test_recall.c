@@ -2,6 +2,8 @@
  * else. */
 #include "search/reduce/recall.h"
 
+#include "base/machine.h"
+
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -41,9 +43,10 @@ static struct recall recall;
 static uint8_t row[BYTES];
 static struct ts_edge edge[3] = {{.event = {4, 0}}, {.event = {5, 0}}, {.event = {7, 0}}};
 
-static int open_within(uint64_t limit) {
+/* With this much beside what the process has, which is much more under a sanitizer. */
+static int open_within(uint64_t room) {
   memset(row, 0, sizeof row);
-  budget = budget_open(limit);
+  budget = budget_open(machine_own_memory() + room);
   return budget != NULL && seen_open(&seen, &shape, budget) &&
                  recall_open(&recall, &shape, &seen, budget)
              ? 0
@@ -57,7 +60,7 @@ static int open_all(void **state) {
 
 static int open_small(void **state) {
   (void)state;
-  return open_within(8 << 20);
+  return open_within(4 << 20);
 }
 
 static int close_all(void **state) {

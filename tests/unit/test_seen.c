@@ -60,7 +60,7 @@ static void fill(uint8_t *row) {
 static void test_guards(void **state) {
   (void)state;
   static const uint32_t first_guard[] = {0, 1};
-  struct budget *budget = budget_open(16 << 20);
+  struct budget *budget = budget_open(0);
   assert_non_null(budget);
   const uint64_t start = budget_used_all(budget);
   for (uint32_t i = 0; i < GUARDS; i++) {
