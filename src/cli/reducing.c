@@ -31,7 +31,11 @@ static const struct reduction_kind *by_name(const char *name, size_t length) {
   return NULL;
 }
 
-/* The ":N" and ":force" of a word that ends at `end`. */
+static bool is_word(const char *word, size_t length, const char *name) {
+  return length == strlen(name) && memcmp(word, name, length) == 0;
+}
+
+/* The ":N", ":always" and ":force" of a word that ends at `end`. */
 static bool read_rest(const struct reduction_kind *kind, const char *text, const char *end,
                       struct search_reduce_options *r) {
   char *after;
@@ -42,7 +46,11 @@ static bool read_rest(const struct reduction_kind *kind, const char *text, const
     r->parameter = number > UINT32_MAX ? UINT32_MAX : (uint32_t)number;
     text = after;
   }
-  bool forced = end - text == 6 && memcmp(text, ":force", 6) == 0;
+  if ((kind->traits & REDUCTION_CHOOSES) && is_word(text, (size_t)(end - text), ":always")) {
+    r->always = true;
+    return true;
+  }
+  bool forced = is_word(text, (size_t)(end - text), ":force");
   if (forced && r->beside != NULL && kind == r->kind)
     return false; /* it is for the other one */
   r->forced |= forced;
@@ -68,11 +76,7 @@ static const struct reduction_kind *add_kind(const struct reduction_kind *kind,
   return NULL;
 }
 
-static bool is_word(const char *word, size_t length, const char *name) {
-  return length == strlen(name) && memcmp(word, name, length) == 0;
-}
-
-/* A reduction, NAME[:N][:force], which ends at `end`. */
+/* A reduction, NAME[:N][:force] or NAME:always, which ends at `end`. */
 static const char *read_kind(struct loaded *l, const char *word, const char *end,
                              struct search_options *search) {
   size_t length = (size_t)(end - word), name = strcspn(word, ":,");
@@ -106,8 +110,9 @@ static const char *read_kind(struct loaded *l, const char *word, const char *end
     return arena_printf(l->arena, "--reduce %.*s: write %s:N, with N from %u to %u", shown,
                         word, kind->name, kind->least, kind->most);
   return arena_printf(l->arena, "--reduce %.*s: %s after %s: leave it out", shown, word,
-                      kind->traits & REDUCTION_LOSES ? "there can only be :force"
-                                                     : "there is nothing to be said",
+                      kind->traits & REDUCTION_LOSES     ? "there can only be :force"
+                      : kind->traits & REDUCTION_CHOOSES ? "there can only be :always"
+                                                         : "there is nothing to be said",
                       kind->name);
 }
 

@@ -87,10 +87,12 @@ static uint32_t reduce_numbers(const struct reduction_kind *kind) {
 
 static void reduce_fill(const struct reduction_kind *kind, uint32_t number, bool forced,
                         struct seams_value *v) {
-  const char *force = forced ? ":force" : "";
+  const bool chooses = (kind->traits & REDUCTION_CHOOSES) != 0;
+  const char *force = !forced ? "" : chooses ? ":always" : ":force";
   plain(v, kind->name,
-        forced ? "the same, but goes on where states may be lost, and is partial then"
-               : kind->summary);
+        !forced   ? kind->summary
+        : chooses ? "the same, also where it takes more time than it saves: for less memory"
+                  : "the same, but goes on where states may be lost, and is partial then");
   if (kind->most == 0)
     snprintf(v->form, sizeof v->form, "%s%s", kind->name, force);
   else
@@ -146,7 +148,9 @@ static bool reduce_value(uint32_t i, struct seams_value *v) {
   for (uint32_t k = 0; reduction_kinds[k] != NULL; k++) {
     const struct reduction_kind *kind = reduction_kinds[k];
     for (uint32_t n = 0; n < reduce_numbers(kind); n++) {
-      uint32_t number = kind->least + n, ways = reduction_may_lose(kind, number) ? 2 : 1;
+      uint32_t number = kind->least + n;
+      uint32_t ways =
+          reduction_may_lose(kind, number) || (kind->traits & REDUCTION_CHOOSES) ? 2 : 1;
       if (i < at + ways) {
         reduce_fill(kind, number, i > at, v);
         return true;

@@ -17,6 +17,7 @@
 #include "search/frontier/frontier.h"
 #include "search/reduce/onward.h"
 #include "search/reduce/reduce.h"
+#include "search/reduce/streak.h"
 #include "search/reduce/worth.h"
 #include "search/search.h"
 #include "search/watch.h"
@@ -120,6 +121,7 @@ struct worker {
   bool asks_to_fire;        /* and then asks the store whether they lead back */
   bool leads_onward;        /* what was chosen last leads to a state of these: */
   struct onward onward;     /* if the order is numbered */
+  struct streaks streaks;   /* where it does not ask the store */
   struct rows_met met;      /* for rows that are put */
   const uint64_t *spared;   /* what worker_skip() says of the state that is fired */
   uint32_t how;             /* enum choose_how: the last state was fired, ahead or not */
@@ -173,7 +175,8 @@ void worker_close_reduction(struct worker *);
 static inline const uint64_t *worker_skip(const struct worker *w, const struct open *open) {
   if (w->beside != NULL)
     return w->beside_kind->skip(w->beside, open);
-  return w->reduction == NULL ? NULL : w->reduction_kind->skip(w->reduction, open);
+  return w->reduction == NULL || w->chooses ? NULL
+                                            : w->reduction_kind->skip(w->reduction, open);
 }
 /* With puts_in_order: rows [from, n) were fired; puts them in the order of actions. */
 void worker_put_in_order(struct worker *, struct ts_batch *, uint32_t from);
@@ -186,13 +189,25 @@ bool worker_any_enabled(const struct worker *, const struct open *);
 
 /* With `chooses`, of a state that is about to be fired from its beginning: whether it is worth
  * choosing. Then worker_fire_enough() follows. */
-bool worker_tries(struct worker *, const struct open *);
+static inline bool worker_tries(struct worker *w, const struct open *open) {
+  streaks_come_to(&w->streaks, open->depth);
+  return w->worth.tries != 0;
+}
 /* Appends the successors of a state that are enough, from its beginning on, or
  * all of them, with hashes unless there are faults among them, and sets w->how. True: there are
  * more than fit, and *cursor says where to go on. */
 bool worker_fire_enough(struct worker *, const struct open *, struct ts_event *cursor);
 /* Counts how a state was fired, and with how many events. */
-void worker_count_choice(struct worker *, uint32_t how, uint32_t events);
+static inline void worker_count_choice(struct worker *w, uint32_t how, uint32_t events) {
+  struct search_choice *choice = &w->figures.choice;
+  if (how == CHOOSE_NOT)
+    choice->untried++;
+  else if (how >= CHOOSE_LEFT)
+    choice->reduced[how - CHOOSE_LEFT]++;
+  else
+    choice->refused += how == CHOOSE_REST;
+  worth_turn(&w->worth, how < CHOOSE_LEFT, events);
+}
 /* Rows [from, to) were answered: those that are new are known to be reached. */
 void worker_see_reached(struct worker *, const struct rows *, uint32_t from, uint32_t to);
 /* Rows of edges with this note (not 0) were fired by a choice: for a state on the way to an

@@ -102,7 +102,6 @@ static bool pass_figures(struct search *s, struct sink *sink) {
   sink_same(sink, sizeof w->figures, "was written by another version of this program");
   sink_pass(sink, &w->figures, sizeof w->figures);
   sink_pass(sink, &w->worth, sizeof w->worth);
-  sink_pass(sink, &w->asks_to_fire, sizeof w->asks_to_fire);
   sink_pass(sink, &seconds, sizeof seconds);
   sink_pass(sink, &w->found, sizeof w->found);
   sink_pass(sink, &w->lost, sizeof w->lost);
@@ -145,7 +144,8 @@ bool search_pass(struct search *s, struct sink *sink) {
     return false;
   if (w->reduction != NULL && !w->reduction_kind->pass(w->reduction, sink))
     return false;
-  if (w->reduction != NULL && !onward_pass(&w->onward, s->budget, sink))
+  if (w->chooses &&
+      !(onward_pass(&w->onward, s->budget, sink) && streaks_pass(&w->streaks, sink)))
     return false;
   if (w->beside != NULL && !w->beside_kind->pass(w->beside, sink))
     return false;

@@ -95,7 +95,8 @@ struct search_reduce_options {
                                         * were discovered; or NULL */
   bool automatic;                      /* the kind was not named, and may be left out */
   uint32_t parameter;                  /* of the kind, or of the one beside it; as `forced` */
-  bool forced;                 /* goes on where it may lose states, and is partial then */
+  bool forced; /* goes on where it may lose states, and is partial then */
+  bool always; /* one that chooses does so in every state, whatever that costs */
   const uint32_t *action_rank; /* place of each action in the order; NULL: its number */
   unsigned without;            /* for tests: grades that are not used, 1 << enum search_grade */
   uint64_t judge_at; /* for tests: one that chooses is judged after that many states; 0: when it

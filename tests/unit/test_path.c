@@ -1,5 +1,7 @@
-/* test_path.c - the states on a stack, beside a list of them that is gone through. */
-#include "search/reduce/on_stack.h"
+/* test_path.c - the states on a stack, and their streaks, beside a list of them that is gone
+ * through. */
+#include "search/reduce/onward.h"
+#include "search/reduce/streak.h"
 
 #include "base/bits.h"
 
@@ -16,7 +18,7 @@ enum { MOST = 6000, STEPS = 200000, FORMAT = 1 };
 
 static struct {
   uint64_t raw;
-  bool marked;
+  bool in_full;
 } list[MOST];
 static uint32_t n;
 static uint64_t picks = 1;
@@ -30,9 +32,9 @@ static uint64_t some_hash(void) {
   return pick(4 * MOST) * UINT64_C(0x9E3779B97F4A7C15);
 }
 
-static bool is_there(uint64_t raw, bool unmarked) {
+static bool is_there(uint64_t raw, bool in_streak) {
   for (uint32_t i = n; i-- > 0;) {
-    if (unmarked && list[i].marked)
+    if (in_streak && list[i].in_full)
       return false;
     if (list[i].raw == raw)
       return true;
@@ -40,32 +42,34 @@ static bool is_there(uint64_t raw, bool unmarked) {
   return false;
 }
 
-static void compare(const struct path *p, uint32_t times) {
+static void compare(const struct path *p, const struct streaks *s, uint32_t times) {
   for (uint32_t i = 0; i < times; i++) {
     uint64_t raw = n > 0 && pick(2)
                        ? list[pick(2) ? n - 1 - pick(n < 40 ? n : 40) : pick(n)].raw
                        : some_hash();
     assert_int_equal(path_has(p, raw), is_there(raw, false));
-    assert_int_equal(path_has_unmarked(p, raw), is_there(raw, true));
+    assert_int_equal(streaks_have(s, n, raw), is_there(raw, true));
   }
 }
 
-/* Up and down near the top, as a search goes, and now and then far down; marks are rare or
- * frequent by turns. */
-static void wander(struct path *p, uint32_t steps) {
+/* Up and down near the top, as a search goes, and now and then far down; states fired in full
+ * are rare or frequent by turns. */
+static void wander(struct path *p, struct streaks *s, uint32_t steps) {
   for (uint32_t i = 0; i < steps; i++) {
     bool often = i / 5000 % 2 == 0;
-    uint32_t down = pick(2000) == 0 ? pick(n + 1) : pick(40) == 0 ? pick(60) : pick(2);
+    uint32_t down = pick(2000) == 0 ? pick(n + 1) : pick(40) == 0 ? pick(60) : pick(8) == 0;
     for (; down > 0 && n > 0; down--, n--)
       path_pop(p);
+    streaks_come_to(s, n);
+    compare(p, s, 1);
     if (n == MOST)
       continue;
     list[n].raw = some_hash();
-    list[n].marked = pick(often ? 3 : 500) == 0;
+    list[n].in_full = pick(often ? 3 : 500) == 0;
     assert_true(path_push(p, list[n].raw));
-    assert_true(!list[n].marked || path_mark(p));
+    assert_true(list[n].in_full || streaks_add(s, n, list[n].raw));
     n++;
-    compare(p, 2);
+    compare(p, s, 2);
   }
 }
 
@@ -73,32 +77,62 @@ static void test_path(void **state) {
   (void)state;
   struct budget *budget = budget_open(0);
   struct path p = {.budget = budget};
-  wander(&p, STEPS);
+  struct streaks s = {.rest.budget = budget};
+  wander(&p, &s, STEPS);
+  streaks_free(&s);
   path_free(&p);
   n = 0;
   budget_close(budget);
 }
 
-/* Saved and loaded it is the same, marks and all. */
+/* Saved and loaded it is the same. */
 static void test_saved(void **state) {
   (void)state;
   char name[] = "/tmp/cairn-path-XXXXXX";
   struct budget *budget = budget_open(0);
   struct path p = {.budget = budget}, again = {.budget = budget};
+  struct streaks s = {.rest.budget = budget}, loaded = s;
   struct sink *sink = sink_open(budget);
   close(mkstemp(name));
-  wander(&p, 20000);
-  assert_true(n > 100);
-  assert_true(sink_create(sink, name, FORMAT) && path_pass(&p, sink) && sink_commit(sink));
-  assert_true(sink_read(sink, name, FORMAT) && path_pass(&again, sink) && sink_commit(sink));
+  wander(&p, &s, 20000);
+  while (n <= 100)
+    wander(&p, &s, 1);
+  assert_true(sink_create(sink, name, FORMAT) && path_pass(&p, sink) &&
+              streaks_pass(&s, sink) && sink_commit(sink));
+  assert_true(sink_read(sink, name, FORMAT) && path_pass(&again, sink) &&
+              streaks_pass(&loaded, sink) && sink_commit(sink));
   assert_int_equal(again.n, p.n);
-  compare(&again, 20000);
-  wander(&again, 20000);
+  compare(&again, &loaded, 20000);
+  wander(&again, &loaded, 20000);
   unlink(name);
   sink_close(sink);
   path_free(&p);
   path_free(&again);
+  streaks_free(&s);
+  streaks_free(&loaded);
   n = 0;
+  budget_close(budget);
+}
+
+/* States that were passed over were fired in full; one that was come to was not, unless added.
+ */
+static void test_onward(void **state) {
+  (void)state;
+  static bool onward[MOST];
+  struct budget *budget = budget_open(0);
+  struct onward o = {0};
+  for (uint32_t i = 0; i < MOST; i++) {
+    onward[i] = pick(i < MOST / 8 ? 2 : 90) != 0;
+    if (onward[i])
+      continue;
+    onward_come_to(&o, i, budget);
+    for (uint32_t k = 0; k < MOST; k++)
+      assert_int_equal(onward_has(&o, k), onward[k]);
+    onward[i] = pick(2);
+    if (onward[i])
+      onward_add(&o, i, budget);
+  }
+  onward_free(&o, budget);
   budget_close(budget);
 }
 
@@ -106,6 +140,7 @@ int main(void) {
   const struct CMUnitTest tests[] = {
       cmocka_unit_test(test_path),
       cmocka_unit_test(test_saved),
+      cmocka_unit_test(test_onward),
   };
   return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -223,10 +223,12 @@ static void test_origins(void **state) {
   budget_close(budget);
 }
 
+static const struct search_reduce_options judged_soon = {.judge_at = 4096};
+
 /* A grade that leaves out in each state what is reached all the same, or is not. */
 static bool stops(bool reached, uint64_t work) {
   struct worth w;
-  worth_open(&w, 4096, 0);
+  worth_open(&w, &judged_soon);
   for (uint64_t i = 0; i < 4096; i++) {
     if (worth_won(&w, SEARCH_GRADE_CLUSTER, 1))
       worth_note(&w, SEARCH_GRADE_CLUSTER, i, false);
@@ -242,7 +244,7 @@ static bool stops(bool reached, uint64_t work) {
  * states is visited: `found` of 64 ends of walks. */
 static bool stops_by_walks(uint64_t found, uint64_t work) {
   struct worth w;
-  worth_open(&w, 4096, 0);
+  worth_open(&w, &judged_soon);
   for (uint64_t i = 0; i < 4096; i++) {
     if (worth_walks(&w))
       worth_note_walk(&w, 10000 + i, w.walks < found);
@@ -257,7 +259,7 @@ static bool stops_by_walks(uint64_t found, uint64_t work) {
 /* Whether a grade is tried in all states that leaves something out in one of `often`. */
 static bool is_active(enum search_grade grade, uint64_t often) {
   struct worth w;
-  worth_open(&w, 4096, 0);
+  worth_open(&w, &judged_soon);
   for (uint64_t i = 0; i < 1 << 16; i++) {
     worth_tried(&w, grade, 1);
     if (i % often == 0)
@@ -302,7 +304,8 @@ static void test_no_memory(void **state) {
                                      .reduce.parameter = 1,
                                      .reduce.forced = true};
     struct search_result result;
-    por.failed = way & 1 ? fails : named("por")->failed;
+    por.traits = named("por")->traits | (way & 1 ? REDUCTION_FAILS : 0u);
+    por.failed = way & 1 ? fails : NULL;
     sleep.failed = way & 2 ? fails : named("sleep")->failed;
     if (way < 2)
       options.reduce.beside = named("edge-lean");

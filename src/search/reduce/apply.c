@@ -24,9 +24,6 @@ bool worker_open_reduction(struct worker *w) {
   w->chooses_same = w->chooses && s->shape->product_of != NULL;
   w->may_ignore = may_ignore(w);
   const struct reduction_config config = {.shape = s->shape,
-                                          .on_stack = w->may_ignore &&
-                                                      w->order->traits & FRONTIER_STACK &&
-                                                      options->forget.kind == NULL,
                                           .budget = s->budget,
                                           .rank = options->reduce.action_rank,
                                           .parameter = options->reduce.parameter};
@@ -36,8 +33,10 @@ bool worker_open_reduction(struct worker *w) {
   w->puts_in_order = config.rank != NULL && (traits & REDUCTION_ORDERED) != 0;
   w->tells_fired = (traits & (REDUCTION_HEARS | REDUCTION_LOSES | REDUCTION_FAILS)) != 0;
   w->figures.choice.is_used = w->chooses;
-  worth_open(&w->worth, options->reduce.judge_at, options->reduce.without);
-  w->asks_to_fire = w->chooses && w->may_ignore && !config.on_stack;
+  worth_open(&w->worth, &options->reduce);
+  const bool is_path = (w->order->traits & FRONTIER_STACK) && options->forget.kind == NULL;
+  w->asks_to_fire = w->chooses && w->may_ignore && !is_path;
+  w->streaks.rest.budget = s->budget;
   w->reduction_kind = kind;
   w->reduction = kind->open(&config);
   w->beside_kind = beside;
@@ -51,6 +50,7 @@ void worker_close_reduction(struct worker *w) {
   if (w->beside != NULL)
     w->beside_kind->close(w->beside);
   w->reduction = w->beside = NULL;
+  streaks_free(&w->streaks);
   onward_free(&w->onward, w->search->budget);
 }
 
@@ -85,7 +85,6 @@ static void tell_fired(struct worker *w, const struct reduction_kind *kind,
     search_limit(w->search, SEARCH_MEMORY);
 }
 
-/* The one that chooses counts on the path, too: it must not go on without. */
 void worker_reduction_fired(struct worker *w, const struct open *open, uint32_t from,
                             bool done) {
   tell_fired(w, w->reduction_kind, w->reduction, open, from, done);

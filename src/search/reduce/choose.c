@@ -61,15 +61,14 @@ static uint64_t first_open(const struct worker *w) {
              : STORE_NONE;
 }
 
-/* A state is fired in full, or what was chosen of it leads onward. */
-static void note_onward(struct worker *w, const struct open *open) {
-  if (first_open(w) != STORE_NONE)
-    onward_add(&w->onward, open->number, w->search->budget);
-}
-
-static void note_full(struct worker *w, const struct open *open) {
-  w->reduction_kind->in_full(w->reduction);
-  note_onward(w, open);
+/* A state was tried, and fired in full or not: what later choices have to know of it. */
+static void note_fired(struct worker *w, const struct open *open, bool in_full) {
+  if (w->asks_to_fire) {
+    if ((in_full || w->leads_onward) && first_open(w) != STORE_NONE)
+      onward_add(&w->onward, open->number, w->search->budget);
+  } else if (w->may_ignore && !in_full && !streaks_add(&w->streaks, open->depth, open->raw)) {
+    search_limit(w->search, SEARCH_MEMORY);
+  }
 }
 
 /* Whether some row that is not left out leads to a state that will be looked at later, or that
@@ -84,7 +83,7 @@ static bool leads_on(struct worker *w, const struct open *open, uint32_t from,
     if (goes(rows, from, i, left))
       continue;
     if (!w->asks_to_fire) {
-      if (!w->reduction_kind->leads_back(w->reduction, rows->raw[i]))
+      if (rows->raw[i] != open->raw && !streaks_have(&w->streaks, open->depth, rows->raw[i]))
         return true;
       continue;
     }
@@ -171,7 +170,7 @@ enum { LOOKS_GUESS = 40, LOOKS_CHOICE = 60, LOOKS_EVENT = 30 };
 static bool tries(const struct worker *w, enum search_grade grade) {
   if (w->chooses_same)
     return (w->search->options->reduce.without >> grade & 1) == 0;
-  return worth_tries(&w->worth, grade);
+  return w->worth.tries >> grade & 1;
 }
 
 /* What came of a try. */
@@ -315,8 +314,10 @@ static enum tried fire_choice(struct worker *w, const struct open *open, uint32_
   *more = worker_fire(w, open, cursor, NULL);
   if (worker_faults(batch, from) != TS_FINE)
     return TRIED_NOTHING;
-  for (uint32_t g = SEARCH_GRADE_CLUSTER; g < SEARCH_GRADES && !*more && batch->n - from > 1;
-       g++) {
+  const bool has_choice = !*more && batch->n - from > 1;
+  if (has_choice && !tries(w, SEARCH_GRADE_ALONE)) /* else it has looked */
+    w->reduction_kind->look(w->reduction, open->row, open->length);
+  for (uint32_t g = SEARCH_GRADE_CLUSTER; g < SEARCH_GRADES && has_choice; g++) {
     enum search_grade grade = (enum search_grade)g;
     uint32_t which = 0;
     if (!tries(w, grade))
@@ -355,37 +356,18 @@ static void take_out_beside(const struct worker *w, const struct open *open, uin
     worker_hash(w, open, from);
 }
 
-bool worker_tries(struct worker *w, const struct open *open) {
-  bool any = false;
-  if (w->worth.idle) {
-    /* The stack is not kept any more; later tries ask the store, which says no less. */
-    bool leaves = w->may_ignore && !w->asks_to_fire;
-    if (leaves)
-      w->reduction_kind->leave_stack(w->reduction);
-    w->asks_to_fire |= leaves;
-    if (leaves || !worth_samples(&w->worth)) {
-      note_onward(w, open);
-      return false;
-    }
-  }
-  w->reduction_kind->enter(w->reduction, open);
-  for (uint32_t g = 0; g < SEARCH_GRADES && !any; g++)
-    any = tries(w, (enum search_grade)g);
-  if (!any)
-    note_full(w, open);
-  return any;
-}
-
 bool worker_fire_enough(struct worker *w, const struct open *open, struct ts_event *cursor) {
   struct ts_batch *batch = &open->into->batch;
   uint32_t from = batch->n, note = 0;
   bool more = false, back = false;
   enum tried tried = TRIED_NOTHING;
   w->spared = worker_skip(w, open);
-  uint64_t work = w->reduction_kind->look(w->reduction, open->row, open->length);
+  if (first_open(w) != STORE_NONE)
+    onward_come_to(&w->onward, open->number, w->search->budget);
   if (worth_walks(&w->worth) && !open->into->has_parents)
     note_walk(w, open);
   if (tries(w, SEARCH_GRADE_ALONE)) {
+    uint64_t work = w->reduction_kind->look(w->reduction, open->row, open->length);
     tried = fire_guess(w, open, from, &note);
     worth_tried(&w->worth, SEARCH_GRADE_ALONE, work + LOOKS_GUESS);
     back = tried == TRIED_BACK;
@@ -398,25 +380,11 @@ bool worker_fire_enough(struct worker *w, const struct open *open, struct ts_eve
     if (tried == TRIED_FINE)
       w->how = CHOOSE_LEFT + (note - 1) / CHOOSE_EACH;
   }
-  if (tried != TRIED_FINE)
-    note_full(w, open);
-  else if (w->leads_onward)
-    note_onward(w, open);
+  note_fired(w, open, tried != TRIED_FINE);
   if (tried == TRIED_FINE)
     note_rows(batch, from, note);
   take_out_beside(w, open, from, tried == TRIED_FINE);
   return more;
-}
-
-void worker_count_choice(struct worker *w, uint32_t how, uint32_t events) {
-  struct search_choice *choice = &w->figures.choice;
-  if (how >= CHOOSE_LEFT)
-    choice->reduced[how - CHOOSE_LEFT]++;
-  choice->refused += how == CHOOSE_REST;
-  choice->untried += how == CHOOSE_NOT;
-  worth_turn(&w->worth, how < CHOOSE_LEFT, events);
-  for (uint32_t g = 0; g < SEARCH_GRADES; g++)
-    choice->stopped[g] = w->worth.grade[g].stopped;
 }
 
 void worker_see_reached(struct worker *w, const struct rows *rows, uint32_t from, uint32_t to) {

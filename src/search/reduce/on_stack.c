@@ -20,10 +20,8 @@ enum {
 
 void path_free(struct path *p) {
   array_free(p->budget, BUDGET_OPEN, p->at, p->room * sizeof *p->at);
-  array_free(p->budget, BUDGET_OPEN, p->mark, p->marks_room * sizeof *p->mark);
   budget_free(p->budget, BUDGET_OPEN, p->slot, p->slots * sizeof *p->slot);
   p->at = p->slot = NULL;
-  p->mark = NULL;
 }
 
 /* What a hash is mixed to, as far as the table needs it. There are at most as many slots. */
@@ -106,28 +104,13 @@ static void take_out(struct path *p, uint64_t number) {
 
 void path_pop(struct path *p) {
   p->n--;
-  if (p->n_marks > 0 && p->mark[p->n_marks - 1] == p->n)
-    p->n_marks--;
   if (p->n >= p->n_put)
     return;
   p->n_put = p->n;
   take_out(p, p->n);
 }
 
-bool path_mark(struct path *p) {
-  if (p->n_marks == p->marks_room) {
-    uint32_t *mark =
-        array_grow(p->budget, BUDGET_OPEN, p->mark, &p->marks_room, sizeof *p->mark);
-    if (mark == NULL)
-      return false;
-    p->mark = mark;
-  }
-  p->mark[p->n_marks++] = (uint32_t)(p->n - 1);
-  return true;
-}
-
-/* Whether a state with this hash is among those from number `from` on. */
-static bool has_from(const struct path *p, uint64_t raw, uint64_t from) {
+bool path_has_from(const struct path *p, uint64_t raw, uint64_t from) {
   for (uint64_t i = p->n; i > p->n_put && i > from; i--)
     if (p->at[i - 1] == raw)
       return true;
@@ -142,25 +125,15 @@ static bool has_from(const struct path *p, uint64_t raw, uint64_t from) {
   return false;
 }
 
-bool path_has(const struct path *p, uint64_t raw) {
-  return has_from(p, raw, 0);
-}
-
-bool path_has_unmarked(const struct path *p, uint64_t raw) {
-  return has_from(p, raw, p->n_marks == 0 ? 0 : (uint64_t)p->mark[p->n_marks - 1] + 1);
-}
-
 bool path_pass(struct path *p, struct sink *sink) {
-  uint64_t n = p->n, mark = 0;
+  uint64_t n = p->n;
   sink_pass(sink, &n, sizeof n);
   for (uint64_t i = 0; i < n && sink_is_fine(sink); i++) {
-    bool reads = sink_is_read(sink), marked = mark < p->n_marks && p->mark[mark] == i;
+    bool reads = sink_is_read(sink);
     uint64_t raw = reads ? 0 : p->at[i];
     sink_pass(sink, &raw, sizeof raw);
-    sink_pass(sink, &marked, sizeof marked);
-    if (reads && (!path_push(p, raw) || (marked && !path_mark(p))))
+    if (reads && !path_push(p, raw))
       return false;
-    mark += marked;
   }
   return sink_is_fine(sink);
 }

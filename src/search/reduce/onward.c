@@ -5,7 +5,7 @@
 
 void onward_free(struct onward *o, struct budget *budget) {
   array_free(budget, BUDGET_OTHER, o->bits, o->words * sizeof *o->bits);
-  *o = (struct onward){NULL, 0};
+  *o = (struct onward){0};
 }
 
 static bool grow_to(struct onward *o, uint64_t words, struct budget *budget) {
@@ -18,16 +18,27 @@ static bool grow_to(struct onward *o, uint64_t words, struct budget *budget) {
   return true;
 }
 
+/* Sets these bits of a word. */
+static void add_bits(struct onward *o, uint64_t at, uint64_t bits, struct budget *budget) {
+  if (at < o->words || grow_to(o, at + at / 2 + 1, budget))
+    o->bits[at] |= bits;
+}
+
 void onward_add(struct onward *o, uint64_t number, struct budget *budget) {
-  uint64_t at = number / 64;
-  if (at >= o->words && !grow_to(o, at + at / 2 + 1, budget))
-    return;
-  o->bits[at] |= UINT64_C(1) << number % 64;
+  add_bits(o, number / 64, UINT64_C(1) << number % 64, budget);
+}
+
+void onward_come_to(struct onward *o, uint64_t number, struct budget *budget) {
+  for (uint64_t i = o->next; i < number; i += 64 - i % 64)
+    add_bits(o, i / 64, bits_lowest(number - i < 64 ? (uint32_t)(number - i) : 64) << i % 64,
+             budget);
+  o->next = number + 1;
 }
 
 bool onward_pass(struct onward *o, struct budget *budget, struct sink *sink) {
   uint64_t words = o->words;
   sink_section(sink, "onward");
+  sink_pass(sink, &o->next, sizeof o->next);
   sink_pass(sink, &words, sizeof words);
   if (sink_is_read(sink) && words > 0 && sink_is_fine(sink) && !grow_to(o, words, budget))
     return false;

@@ -14,6 +14,7 @@
 struct onward {
   uint64_t *bits;
   uint64_t words;
+  uint64_t next; /* the number after the last one that was come to */
 };
 
 void onward_free(struct onward *, struct budget *);
@@ -22,6 +23,9 @@ static inline bool onward_has(const struct onward *o, uint64_t number) {
   return number / 64 < o->words && (o->bits[number / 64] >> number % 64 & 1) != 0;
 }
 
+/* A choice is tried in this state. Those before it in which none was were fired in full, and
+ * are added now, so that they take no time as long as nothing is tried. */
+void onward_come_to(struct onward *, uint64_t number, struct budget *);
 /* Without memory for it, it is as if it was not known. */
 void onward_add(struct onward *, uint64_t number, struct budget *);
 

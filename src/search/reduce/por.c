@@ -21,7 +21,6 @@
 #include "search/reduce/alone.h"
 #include "search/reduce/fold.h"
 #include "search/reduce/needs.h"
-#include "search/reduce/on_stack.h"
 #include "search/reduce/present.h"
 #include "search/reduce/recall.h"
 #include "search/reduce/stubborn.h"
@@ -74,16 +73,12 @@ struct reduction {
   uint32_t n_choices;
   uint64_t work; /* steps and processes looked at */
   bool has_sets, has_all_sets, has_stubborn;
-  bool on_stack, spent;
-  struct path path;
 };
 
 /* ---- opening --------------------------------------------------------------------------- */
 
 static void *room(struct reduction *r, size_t n, size_t size) {
-  void *at = budget_alloc(r->budget, BUDGET_OTHER, (n + 1) * size);
-  r->spent |= at == NULL;
-  return at;
+  return budget_alloc(r->budget, BUDGET_OTHER, (n + 1) * size);
 }
 
 static void give_back(struct reduction *r, void *at, size_t n, size_t size) {
@@ -100,7 +95,7 @@ static bool open_rooms(struct reduction *r) {
   const struct ts_control *c = r->control;
   r->rest = room(r, (size_t)c->n_processes * r->words, sizeof *r->rest);
   r->leave = room(r, r->words, sizeof *r->leave);
-  return !r->spent;
+  return r->rest != NULL && r->leave != NULL;
 }
 
 static void por_close(struct reduction *r) {
@@ -113,7 +108,6 @@ static void por_close(struct reduction *r) {
   stubborn_close(r->stubborn);
   conflict_close(r->conflict);
   related_close(r->related);
-  path_free(&r->path);
   budget_free(r->budget, BUDGET_OTHER, r, sizeof *r);
 }
 
@@ -124,8 +118,7 @@ static struct reduction *por_open(const struct reduction_config *config) {
   r->view = *config->shape;
   r->shape = &r->view;
   r->control = config->shape->control;
-  r->budget = r->path.budget = config->budget;
-  r->on_stack = config->on_stack;
+  r->budget = config->budget;
   r->words = BITS_WORDS(config->shape->n_actions);
   if (r->control == NULL)
     return r;
@@ -173,14 +166,6 @@ static uint64_t por_look(struct reduction *r, const uint8_t *row, uint32_t lengt
     recall_keep_guesses(&r->recall, r->guess, r->n_guesses);
   }
   return r->present.is_still ? 1 : r->control->n_processes;
-}
-
-/* The path is brought up to this state. */
-static void por_enter(struct reduction *r, const struct open *open) {
-  while (r->on_stack && r->path.n > open->depth)
-    path_pop(&r->path);
-  if (r->on_stack && !path_push(&r->path, open->raw))
-    r->spent = true;
 }
 
 static const uint64_t *por_guess(struct reduction *r) {
@@ -378,54 +363,30 @@ static const uint64_t *por_choose(struct reduction *r, enum search_grade grade, 
 
 /* ---- the rest ------------------------------------------------------------------- */
 
-static void por_in_full(struct reduction *r) {
-  if (r->on_stack && !path_mark(&r->path))
-    r->spent = true;
-}
-
-static bool por_leads_back(const struct reduction *r, uint64_t raw) {
-  return path_has_unmarked(&r->path, raw);
-}
-
 static const uint64_t *por_skip(struct reduction *r, const struct open *open) {
   (void)r;
   (void)open;
   return NULL;
 }
 
-static void por_leave_stack(struct reduction *r) {
-  path_free(&r->path);
-  r->path = (struct path){.budget = r->budget};
-  r->on_stack = false;
-}
-
+/* What it keeps from state to state changes no choice. */
 static bool por_pass(struct reduction *r, struct sink *sink) {
-  sink_section(sink, "por");
-  sink_pass(sink, &r->on_stack, sizeof r->on_stack);
-  return path_pass(&r->path, sink);
-}
-
-static bool por_failed(const struct reduction *r) {
-  return r->spent;
+  (void)r;
+  return sink_is_fine(sink);
 }
 
 const struct reduction_kind reduction_por = {
     .name = "por",
     .summary = "partial order reduction: fewer states, with all deadlocks and errors",
-    .traits = REDUCTION_CHOOSES | REDUCTION_FAILS,
+    .traits = REDUCTION_CHOOSES,
     .open = por_open,
     .close = por_close,
     .skip = por_skip,
-    .enter = por_enter,
-    .leave_stack = por_leave_stack,
     .look = por_look,
     .guess = por_guess,
     .sees = por_sees,
     .choose = por_choose,
     .recall = por_recall,
     .keep = por_keep,
-    .in_full = por_in_full,
-    .leads_back = por_leads_back,
     .pass = por_pass,
-    .failed = por_failed,
 };

@@ -19,8 +19,6 @@
 
 struct reduction_config {
   const struct ts_shape *shape;
-  bool on_stack; /* it matters what is on the stack: open states are a path, nothing is
-                  * forgotten, and what is put off may matter */
   struct budget *budget;
   const uint32_t *rank; /* place of each action in the order; NULL: the order of the model */
   uint32_t parameter;
@@ -71,12 +69,8 @@ struct reduction_kind {
   /* Events so far may have made it lose states. With REDUCTION_LOSES. */
   bool (*may_lose)(const struct reduction *);
 
-  /* With REDUCTION_CHOOSES, these, and `skip` is always NULL (choose.c). A state comes up
-   * that is about to be fired from its beginning: goes there, with on_stack. */
-  void (*enter)(struct reduction *, const struct open *);
-  /* With on_stack: from now on it is not, and leads_back() is not asked any more. */
-  void (*leave_stack)(struct reduction *);
-  /* Which events of this state are enough? What it takes to say so, in looks at steps. */
+  /* With REDUCTION_CHOOSES, these, and `skip` is always NULL (choose.c). Which events of this
+   * state are enough? What it takes to say so, in looks at steps. */
   uint64_t (*look)(struct reduction *, const uint8_t *row, uint32_t length);
   /* Actions to leave out: the others are enough, if any of them is enabled. NULL: no more
    * guesses. */
@@ -95,11 +89,6 @@ struct reduction_kind {
   const struct reduction_choice *(*recall)(struct reduction *, enum search_grade,
                                            const struct ts_edge *, uint32_t n);
   void (*keep)(struct reduction *, enum search_grade, const struct reduction_choice *);
-  /* All of the state entered last is fired. */
-  void (*in_full)(struct reduction *);
-  /* With on_stack: whether a state with this hash is on the path to the one entered last, and
-   * neither it nor any that comes after it was fired in full. */
-  bool (*leads_back)(const struct reduction *, uint64_t raw);
 
   /* Saves what it knows, or loads it into one that was just opened; as in frontier.h. */
   bool (*pass)(struct reduction *, struct sink *);

@@ -25,24 +25,25 @@ enum {
   TIMES_LESS = 16       /* so much rarer than at first samples may become */
 };
 
-void worth_open(struct worth *w, uint64_t first, unsigned without) {
+void worth_open(struct worth *w, const struct search_reduce_options *options) {
   memset(w, 0, sizeof *w);
-  w->judge = first == 0 ? FIRST_JUDGE : first;
-  w->age = w->judge / 4;
+  w->judge = options->judge_at == 0 ? FIRST_JUDGE : options->judge_at;
+  w->always = options->always;
+  w->age = w->always ? 0 : w->judge / 4;
   w->few = w->judge / 32;
   w->few_notes = 1 + w->judge / FEW_NOTES;
   w->sample = 1 + w->judge / 256;
   w->last_sample = TIMES_LESS * w->sample;
-  w->next_look = w->sample;
   for (uint32_t i = 0; i < SEARCH_GRADES; i++)
-    w->grade[i].stopped = without >> i & 1;
+    w->grade[i].stopped = options->without >> i & 1;
+  worth_look(w);
 }
 
 void worth_tried(struct worth *w, enum search_grade grade, uint64_t work) {
   struct worth_grade *g = &w->grade[grade];
   g->work += work;
-  if (g->work > DEAR)
-    w->judge = w->turn; /* at once */
+  if (g->work > DEAR && !w->always)
+    w->judge = w->next_look = w->turn; /* at once */
   if (++g->tried >= LATE) {
     g->tried /= 2;
     g->won /= 2;
@@ -155,25 +156,21 @@ static void judge(struct worth *w) {
   w->sample = 2 * w->sample < w->last_sample ? 2 * w->sample : w->last_sample;
 }
 
-static void look_idle(struct worth *w) {
-  w->idle = true;
-  for (uint32_t i = 0; i < SEARCH_GRADES; i++)
-    w->idle &= !worth_is_active(w, (enum search_grade)i);
-}
-
-void worth_turn(struct worth *w, bool in_full, uint64_t events) {
-  if (in_full) {
-    w->full_states++;
-    w->full_events += events;
-    if (w->full_states >= LATE) {
-      w->full_states /= 2;
-      w->full_events /= 2;
-    }
+void worth_look(struct worth *w) {
+  if (w->full_states >= LATE) {
+    w->full_states /= 2;
+    w->full_events /= 2;
   }
-  if (++w->turn >= w->judge)
+  if (w->turn >= w->judge && !w->always)
     judge(w);
-  if (w->turn >= w->next_look) {
-    look_idle(w);
-    w->next_look = w->turn + w->last_sample / TIMES_LESS;
-  }
+  const bool samples = w->turn >= w->next_sample;
+  if (samples)
+    w->next_sample = w->turn + w->sample;
+  w->tries = 0;
+  for (uint32_t i = 0; i < SEARCH_GRADES; i++)
+    if (samples ? !w->grade[i].stopped : worth_is_active(w, (enum search_grade)i))
+      w->tries |= 1u << i;
+  w->next_look = samples ? w->turn + 1 : w->next_sample;
+  if (w->judge < w->next_look && !w->always)
+    w->next_look = w->judge;
 }

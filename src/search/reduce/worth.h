@@ -40,12 +40,14 @@ struct worth {
   uint64_t turn;  /* states */
   uint64_t judge; /* at this turn the grades are judged; */
   uint64_t age; /* from this one on no more is noted, so that what is has time to be reached */
-  uint64_t sample;                   /* one state of this many, where a grade is idle */
-  uint64_t last_sample;              /* it does not become more */
-  uint64_t next_look;                /* when `idle` is found out again */
-  uint64_t few;                      /* tries that say nothing yet, */
-  uint64_t few_notes;                /* and notes */
-  bool idle;                         /* all grades are, or have stopped */
+  uint64_t sample;      /* one state of this many, where a grade is idle */
+  uint64_t last_sample; /* it does not become more */
+  uint64_t next_sample; /* the turn of the next such state */
+  uint64_t next_look;   /* when `tries` is found out again */
+  uint64_t few;         /* tries that say nothing yet, */
+  uint64_t few_notes;   /* and notes */
+  unsigned tries;       /* the grades that are worth a try in the state at hand, 1 << grade */
+  bool always;          /* none rests or stops */
   uint64_t full_states, full_events; /* fired in full, of late */
   uint64_t judged;                   /* the turn at which they were judged last */
   uint32_t walks, lost;              /* walks since; their ends that were not reached so far */
@@ -57,9 +59,8 @@ struct worth {
   uint64_t filter[WORTH_FILTER / 64];       /* of the notes */
 };
 
-/* The grades are judged first at this turn; 0: when it is time. `without`: those that are not
- * used, 1 << grade. */
-void worth_open(struct worth *, uint64_t first, unsigned without);
+/* By `judge_at`, `without` and `always` of the options. */
+void worth_open(struct worth *, const struct search_reduce_options *);
 
 /* Whether a grade left something out often enough of late to be tried in all states: in one
  * try of so many. A guess leaves out what is near; a set that is seldom found may cut off much,
@@ -69,18 +70,7 @@ static inline bool worth_is_active(const struct worth *w, enum search_grade grad
       [SEARCH_GRADE_ALONE] = 128, [SEARCH_GRADE_CLUSTER] = 1024, [SEARCH_GRADE_STUBBORN] = 8};
   const struct worth_grade *g = &w->grade[grade];
   uint64_t win = often[grade];
-  return !g->stopped && (g->tried < w->few || g->won * win >= g->tried);
-}
-
-/* Whether the state at hand is one of the sample. A division takes as long as a dozen looks, so
- * this is to be asked last, and not twice. */
-static inline bool worth_samples(const struct worth *w) {
-  return w->turn % w->sample == 0;
-}
-
-/* Whether a grade is worth a try in the state at hand. */
-static inline bool worth_tries(const struct worth *w, enum search_grade grade) {
-  return !w->grade[grade].stopped && (worth_is_active(w, grade) || worth_samples(w));
+  return !g->stopped && (w->always || g->tried < w->few || g->won * win >= g->tried);
 }
 
 /* How many events are left out, as far as is known, where `fired` were fired. */
@@ -103,8 +93,16 @@ static inline bool worth_walks(const struct worth *w) {
 void worth_note_walk(struct worth *, uint64_t raw, bool is_stored);
 /* It turned out that there was no such event. */
 void worth_note_nothing(struct worth *, enum search_grade);
-/* A state was fired, in full if nothing was left out, with its number of events. */
-void worth_turn(struct worth *, bool in_full, uint64_t events);
+/* Finds out what is to be tried from now on, and judges if it is time. */
+void worth_look(struct worth *);
+/* A state was fired, in full if nothing was left out, with its number of events. This is all
+ * that a state costs in which nothing is tried. */
+static inline void worth_turn(struct worth *w, bool in_full, uint64_t events) {
+  w->full_states += in_full;
+  w->full_events += in_full ? events : 0;
+  if (++w->turn >= w->next_look)
+    worth_look(w);
+}
 /* A state with this hash has become known to be reached. */
 void worth_reached(struct worth *, uint64_t raw);
 
