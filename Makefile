@@ -96,6 +96,7 @@ soundness: all
 	@build/tests/soundness/cycles -n 1000000
 	@tests/soundness/models.py --cairn build/cairn
 	@tests/soundness/once.py --cairn build/cairn --dve 20000 --nets 60 --promela 100 --limits
+	@tests/soundness/once.py --cairn build/cairn --dve 20000 --promela 100 --pilot
 	@tests/backward/random_models.py --count 1000
 	@tests/soundness/independence.py --cairn build/cairn --most 10000
 

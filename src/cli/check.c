@@ -195,28 +195,30 @@ static void choose_bits(struct check *c, const struct search_result *first) {
     c->search.store.parameter = store_best_bits(store->table_bits, first->figures.stored);
 }
 
-/* All runs, each with its own hash function, until one finds an error, or misses nothing. */
-static void search_all(struct check *c) {
+/* All runs, each with its own hash function, until one finds an error, or misses nothing.
+ * False: the model has to be compiled again first. */
+static bool search_all(struct check *c) {
+  bool counts = true;
   uint64_t seed = c->search.seed;
   double seconds = c->search.limit.seconds, began = clock_now();
   for (uint32_t i = 0; i < c->n_runs; i++) {
     struct search_result result;
     c->search.seed = seed + i;
-    search_run(c->now.ts, &c->search, c->loaded.budget, &result);
+    counts = pilot_search(&c->methods.pilot, c->now.ts, &c->search, c->loaded.budget, &result);
     c->run[i] = (struct outcome_run){.seed = c->search.seed,
                                      .stored = result.figures.stored,
                                      .wrong_matches = result.figures.expected_wrong_matches,
                                      .complete = result.limit == SEARCH_NO_LIMIT};
     c->now.outcome.n_runs = i + 1;
     bool last = result.error.kind != SEARCH_NO_ERROR || result.limit == SEARCH_INTERRUPTED ||
-                result.limit == SEARCH_PLACES || result.guarantee == SEARCH_EXACT;
+                !counts || result.guarantee == SEARCH_EXACT;
     if (seconds > 0) {
       c->search.limit.seconds = began + seconds - clock_now();
       last |= c->search.limit.seconds <= 0;
     }
     choose_bits(c, &result);
     struct search_result worse = result;
-    if (i == 0 || result.limit == SEARCH_PLACES || tells_more(&result, &c->now.result)) {
+    if (i == 0 || !counts || tells_more(&result, &c->now.result)) {
       worse = c->now.result;
       c->now.result = result;
     }
@@ -227,15 +229,20 @@ static void search_all(struct check *c) {
   }
   c->search.limit.seconds = seconds; /* of all tasks, of which another may follow */
   c->now.outcome.run = c->run;
+  return counts;
 }
 
-/* More processes live than the model was laid out for: it is compiled again, with more places.
- * What has been found so far does not count, the time that it took does. */
-static bool grow(struct check *c) {
+/* The model is compiled again: with more places, if more processes live than it was laid out
+ * for, or with other assumptions. What has been found so far does not count, the time that it
+ * took does. */
+static bool compile_again(struct check *c) {
+  const bool grows = c->now.result.limit == SEARCH_PLACES;
   search_result_free(&c->now.result);
   c->now.result = (struct search_result){.limit = SEARCH_MEMORY};
   check_unwrap(c);
-  bool fine = loaded_grow(&c->loaded, c->o, reports_truncation(c));
+  c->loaded.model->assumed = c->methods.pilot.observed;
+  bool fine = (grows ? loaded_grow : loaded_again)(&c->loaded, c->o, reports_truncation(c));
+  c->loaded.model->assumed = NULL;
   if (!fine) {
     c->now.outcome.reason = c->loaded.why;
     c->now.outcome.verdict = c->loaded.status == 3 ? OUTCOME_INCONCLUSIVE : OUTCOME_REJECTED;
@@ -281,9 +288,9 @@ static void note_run(struct check *c) {
         c->now.outcome.reason == NULL ? OUTCOME_VERIFIED : OUTCOME_INCONCLUSIVE;
 }
 
-/* One task, from its product to its answer. False after an error; where the model is too small,
- * it is for the caller to make a larger one. */
-static bool search_task(struct check *c, struct check_task *task, double began) {
+/* One task, from its product to its answer. False after an error; *again: there is no answer
+ * before the caller has compiled the model again. */
+static bool search_task(struct check *c, struct check_task *task, double began, bool *again) {
   c->now.outcome.reason = NULL;
   c->now.outcome.verdict = OUTCOME_REJECTED;
   c->now.outcome.result = NULL; /* the one of the task before was taken off */
@@ -296,8 +303,8 @@ static bool search_task(struct check *c, struct check_task *task, double began) 
   const double left = began + c->search.limit.seconds - clock_now();
   if (c->search.limit.seconds > 0)
     c->search.limit.seconds = left > 0.001 ? left : 0.001;
-  search_all(c);
-  if (c->now.result.limit == SEARCH_PLACES)
+  *again = !search_all(c);
+  if (*again)
     return true;
   if (c->now.result.limit == SEARCH_UNREADABLE) {
     search_result_free(&c->now.result);
@@ -331,15 +338,14 @@ static bool matters_more(enum outcome_verdict a, enum outcome_verdict b) {
   return weight[a] > weight[b];
 }
 
-/* All tasks; the one that matters most is what is shown. *again: the model has to be larger,
- * and nothing is known. */
+/* All tasks; the one that matters most is what is shown. *again: the model has to be compiled
+ * again, and nothing is known. */
 static bool search_tasks(struct check *c, double began, bool *again) {
   struct check_now shown = {0};
   bool fine = true;
   *again = false;
   for (uint32_t i = 0; i < c->n_tasks && fine && !*again; i++) {
-    fine = search_task(c, &c->task[i], began);
-    *again = fine && c->now.result.limit == SEARCH_PLACES;
+    fine = search_task(c, &c->task[i], began, again);
     const struct check_now now = take_off(c);
     const bool better =
         i == 0 || !fine || *again || matters_more(now.outcome.verdict, shown.outcome.verdict);
@@ -361,7 +367,7 @@ static bool search(struct check *c) {
                  budget_limit(c->loaded.budget));
   do
     fine = fine && search_tasks(c, began, &again);
-  while (fine && again && (fine = grow(c)));
+  while (fine && again && (fine = compile_again(c)));
   progress_end(&c->progress);
   if (fine && c->queries.n > 0) {
     check_answer_queries(c);
@@ -425,6 +431,7 @@ void check_close(struct check *c) {
   if (c->now.outcome.result != NULL)
     search_result_free(&c->now.result);
   check_unwrap(c);
+  pilot_close(&c->methods.pilot);
   checkpoint_close(&c->checkpoint);
   loaded_close(&c->loaded);
 }

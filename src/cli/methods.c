@@ -113,11 +113,29 @@ static const char *read_size(const char *rest, struct search_options *search) {
   return NULL;
 }
 
+/* ":pilot[=N]", which *rest is moved over. */
+static bool read_pilot(struct pilot *pilot, const char **rest) {
+  static const char word[] = ":pilot";
+  if (strncmp(*rest, word, strlen(word)) != 0)
+    return false;
+  *rest += strlen(word);
+  pilot->stage = PILOT_DUE;
+  if (**rest != '=')
+    return **rest == '\0' || **rest == ',';
+  ++*rest;
+  return number(rest, ",", &pilot->states) && pilot->states > 0;
+}
+
 /* "NAME[:N][,size=N]" of ways that forget what is not reached again. */
 static const char *read_forget_once(struct methods *m, struct loaded *l, const char *text,
                                     const char *rest, struct search_options *search) {
   const struct forget_kind *kind = search->forget.kind;
   uint64_t n = 0;
+  if (*rest == ':' && (kind->traits & FORGET_BACKWARD) && !read_pilot(&m->pilot, &rest))
+    return arena_printf(l->arena,
+                        "--forget %.60s: %s takes no strategy; after the colon there can only "
+                        "be pilot, or pilot=N with a number of states",
+                        text, kind->name);
   if (*rest == ':' && kind->argument != NULL) {
     rest++;
     if (!number(&rest, ",", &n) || n < kind->least || n > kind->most)
@@ -256,7 +274,8 @@ static const char *judge(struct methods *m, const struct options *o, struct load
   }
   const unsigned both = l->reductions & l->checked ? RULES_DOUBTED : 0u;
   const unsigned merged = (l->reductions & IR_MERGE) ? RULES_MERGED : 0u;
-  m->judged = (struct rules_case){search, asked(o) | merged | both, memory, NULL};
+  const unsigned pilot = m->pilot.stage == PILOT_NONE ? 0u : RULES_PILOT;
+  m->judged = (struct rules_case){search, asked(o) | merged | both | pilot, memory, NULL};
   l->names_reductions = l->reductions != 0;
   l->names_choosing = l->wants_control && !search->reduce.automatic;
   if (search->reduce.automatic)

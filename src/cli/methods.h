@@ -3,6 +3,7 @@
 #define CAIRN_CLI_METHODS_H
 
 #include "cli/loaded.h"
+#include "cli/pilot.h"
 
 #include "search/forget/forget.h"
 #include "search/forget/strategy.h"
@@ -21,6 +22,7 @@ struct methods {
   uint32_t order_expression;           /* index into loaded.measure, or TS_NONE */
   uint32_t first_progress, n_progress; /* the same */
   uint32_t level;                      /* of derived progress, or TS_NONE */
+  struct pilot pilot;
   struct rules_case judged;
   const struct rule *broken; /* the rule that refuses them, or NULL */
 };

@@ -67,7 +67,10 @@ static bool forget_value(uint32_t i, struct seams_value *v) {
   if (!(kind->traits & FORGET_ONCE)) {
     snprintf(v->form, sizeof v->form, "%s[:STRATEGY][,size=N]", kind->name);
   } else if (kind->traits & FORGET_DROPS) {
-    snprintf(v->form, sizeof v->form, "%s[,size=N]", kind->name);
+    snprintf(v->form, sizeof v->form, "%s[:pilot[=N]][,size=N]", kind->name);
+    snprintf(v->argument, sizeof v->argument,
+             "pilot: a first search, of at most N states, finds invariants so that more states "
+             "can go");
   } else if (kind->argument != NULL) {
     snprintf(v->form, sizeof v->form, "%s[:%s]", kind->name, kind->argument);
     snprintf(v->argument, sizeof v->argument, "%s: %s, %u to %u", kind->argument,

@@ -32,6 +32,7 @@ struct finding { /* one action, done on sets */
   struct reading *reading; /* of this action */
   uint32_t *read, *grew;   /* by set: the last rounds in which it was looked at, and grew */
   struct outcomes *outcomes;
+  const struct values *assumed;
   bool changed;
 };
 
@@ -186,21 +187,6 @@ static uint32_t certain_slot(struct finding *f, const struct ir_expr *e) {
   return r.n == 1 ? r.first : TS_NONE;
 }
 
-static enum ir_expr_kind turned(enum ir_expr_kind kind) {
-  switch (kind) {
-  case IR_LT:
-    return IR_GT;
-  case IR_LE:
-    return IR_GE;
-  case IR_GT:
-    return IR_LT;
-  case IR_GE:
-    return IR_LE;
-  default:
-    return kind;
-  }
-}
-
 /* Cuts what a guard allows; false: it does not hold in any state. */
 static bool assume(struct finding *f, const struct ir_expr *e);
 
@@ -224,7 +210,8 @@ static bool assume(struct finding *f, const struct ir_expr *e) {
     return assume(f, e->a) && assume(f, e->b);
   if (e->kind >= IR_LT && e->kind <= IR_NE && !assume_related(f, e->kind, e->a, e->b))
     return false;
-  if (e->kind >= IR_LT && e->kind <= IR_NE && !assume_related(f, turned(e->kind), e->b, e->a))
+  if (e->kind >= IR_LT && e->kind <= IR_NE &&
+      !assume_related(f, values_turned(e->kind), e->b, e->a))
     return false;
   const struct values truth = may_be(f, e);
   return truth.low != 0 || truth.high != 0;
@@ -244,11 +231,18 @@ static void give_up(struct bounds *b, uint32_t slot, struct values *set) {
 static void grow(struct finding *f, uint32_t slot, uint32_t which,
                  const struct values *values) {
   struct bounds *b = f->b;
-  if (!values_unite(&b->set[which], values))
+  const bool is_assumed =
+      f->assumed != NULL && b->shape->variable[b->shape->slot[slot].variable].channel == 0;
+  const struct values more = is_assumed ? values_both(values, &f->assumed[slot]) : *values;
+  if (!values_unite(&b->set[which], &more))
     return;
   f->changed = true;
   f->grew[which] = f->round;
-  if (++b->grown[which] > MOST_GROWTH || f->work > MOST_WORK)
+  if (++b->grown[which] <= MOST_GROWTH && f->work <= MOST_WORK)
+    return;
+  if (is_assumed)
+    values_unite(&b->set[which], &f->assumed[slot]);
+  else
     give_up(b, slot, &b->set[which]);
 }
 
@@ -466,13 +460,14 @@ static struct bounds *open_bounds(const struct ir_model *m, const struct ir_acti
 }
 
 const struct bounds *bounds_find(const struct ir_model *m, const struct ir_actions *actions,
-                                 const struct ts_shape *shape,
-                                 const struct small_steps *steps) {
+                                 const struct ts_shape *shape, const struct small_steps *steps,
+                                 const struct values *assumed) {
   struct bounds *b = open_bounds(m, actions, shape, steps);
   bool **reached = initial_locations(m);
   const uint32_t most = small_steps_most_temporaries(steps, actions->n);
   struct reading *reading = arena_array(m->arena, actions->n + (size_t)1, sizeof *reading);
   struct finding f = {.b = b,
+                      .assumed = assumed,
                       .now = ARENA_ARRAY(m->arena, shape->n_slots + (size_t)1, struct values),
                       .stamp = ARENA_ARRAY(m->arena, shape->n_slots + (size_t)1, uint32_t),
                       .temporary = ARENA_ARRAY(m->arena, most, struct values),

@@ -28,12 +28,18 @@ struct bounds {
   } * own; /* by process */
 };
 
-/* In the arena of the model; `steps`: of each action. */
+/* In the arena of the model; `steps`: of each action. `assumed`: by slot, all that a variable
+ * is taken to have after any action; or NULL. */
 const struct bounds *bounds_find(const struct ir_model *, const struct ir_actions *,
-                                 const struct ts_shape *, const struct small_steps *steps);
+                                 const struct ts_shape *, const struct small_steps *steps,
+                                 const struct values *assumed);
 
 /* The same, of which only the types are known. */
 const struct bounds *bounds_of_types(const struct ir_model *, const struct ts_shape *);
+
+/* By slot, in the arena: the values that a pilot observed, as bounds_find() takes them. */
+const struct values *bounds_assumed(const struct observed *, const struct ts_shape *,
+                                    struct arena *);
 
 /* What the slot may have in a state with these locations. */
 const struct values *bounds_at(const struct bounds *, uint32_t slot, const uint8_t *state);

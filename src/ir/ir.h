@@ -318,12 +318,13 @@ struct ir_model {
   bool end_needs_empty; /* a valid end needs empty channels */
   bool uses_priority;   /* only executable processes of the highest priority move */
   bool uses_last;
-  bool wants_control;  /* ir_control() is to be called */
-  bool wants_backward; /* ir_undo() is to be called */
-  unsigned reductions; /* enum ir_reduction: those that are wanted */
-  unsigned checked;    /* the same: those that are not made, but that their facts be tested */
-  uint32_t n_merged;   /* edges that the next one was joined to */
-  uint32_t n_cleared;  /* effects that set dead variables to zero */
+  bool wants_control;             /* ir_control() is to be called */
+  bool wants_backward;            /* ir_undo() is to be called */
+  const struct observed *assumed; /* by it, of states with this layout (assume.c); or NULL */
+  unsigned reductions;            /* enum ir_reduction: those that are wanted */
+  unsigned checked;   /* the same: those that are not made, but that their facts be tested */
+  uint32_t n_merged;  /* edges that the next one was joined to */
+  uint32_t n_cleared; /* effects that set dead variables to zero */
   uint32_t n_active;
   struct ir_process **active; /* the initial processes by number */
   uint32_t places; /* how many processes ir_layout() is to make room for; 0: it decides */

@@ -3,6 +3,7 @@ ir_lib = static_library('ir', files(
   'actions.c',
   'apart.c',
   'asked.c',
+  'assume.c',
   'birth.c',
   'bounds.c',
   'bounds_ask.c',

@@ -54,7 +54,7 @@ struct search {
 /* The value of that index; there is one. */
 static int32_t value_of_index(const struct pairs *p, uint32_t number, uint32_t index) {
   uint32_t at = 0;
-  while (p->index[256 * number + at] != index)
+  while (p->index[VALUES_BITS * number + at] != index)
     at++;
   return (int32_t)at + VALUES_FIRST;
 }
@@ -472,6 +472,8 @@ static bool find_all(struct search *s, const struct ir_actions *actions,
 const struct pairs *pairs_find(const struct ir_model *m, const struct ir_actions *actions,
                                const struct ts_shape *shape, const struct small_steps *steps,
                                const struct bounds *bounds, const bool *looked) {
+  if (m->assumed != NULL)
+    return pairs_assumed(m, shape, bounds, looked);
   struct arena *arena = m->arena;
   struct search s = {.model = m, .shape = shape};
   s.p = pairs_open(m, shape, bounds, looked, &s.n_values);

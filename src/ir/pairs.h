@@ -16,7 +16,7 @@ struct pairs {
   uint32_t n;
   const uint32_t *slot;   /* of the n that are looked at */
   const uint32_t *number; /* by slot: which of these it is, or TS_NONE */
-  const uint8_t *index;   /* [256 * number + value - VALUES_FIRST]: or PAIRS_NO_VALUE */
+  const uint8_t *index;   /* [VALUES_BITS * number + value - VALUES_FIRST]: or PAIRS_NO_VALUE */
   const uint32_t *first;  /* by number: the row of its first value */
   uint64_t *with;         /* [row * n + number]: a bit for each value of that one */
 };
@@ -28,7 +28,8 @@ static inline uint64_t *pairs_row(const struct pairs *p, uint32_t number, uint32
 
 static inline uint32_t pairs_index(const struct pairs *p, uint32_t number, int32_t value) {
   const int64_t at = (int64_t)value - VALUES_FIRST;
-  return at < 0 || at >= VALUES_BITS ? PAIRS_NO_VALUE : p->index[256 * number + (uint32_t)at];
+  return at < 0 || at >= VALUES_BITS ? PAIRS_NO_VALUE
+                                     : p->index[VALUES_BITS * number + (uint32_t)at];
 }
 
 /* Numbers the slots that are looked at, with room for their pairs, of which there are none;
@@ -42,6 +43,10 @@ struct pairs *pairs_open(const struct ir_model *, const struct ts_shape *,
 const struct pairs *pairs_find(const struct ir_model *, const struct ir_actions *,
                                const struct ts_shape *, const struct small_steps *steps,
                                const struct bounds *, const bool *looked);
+
+/* What that gives where the model has `assumed`: the pairs that a pilot observed. */
+const struct pairs *pairs_assumed(const struct ir_model *, const struct ts_shape *,
+                                  const struct bounds *, const bool *looked);
 
 /* The index of each slot looked at in a row. */
 void pairs_read(const struct pairs *, const struct holes *, uint8_t *now);

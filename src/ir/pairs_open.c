@@ -81,8 +81,8 @@ static struct pairs *number_slots(struct arena *arena, const struct values *valu
   uint32_t *slot = ARENA_ARRAY(arena, p->n, uint32_t);
   uint32_t *first = ARENA_ARRAY(arena, p->n, uint32_t);
   uint32_t *count = ARENA_ARRAY(arena, p->n, uint32_t);
-  uint8_t *index = arena_array(arena, p->n, 256);
-  memset(index, PAIRS_NO_VALUE, 256 * (size_t)p->n);
+  uint8_t *index = arena_array(arena, p->n, VALUES_BITS);
+  memset(index, PAIRS_NO_VALUE, VALUES_BITS * (size_t)p->n);
   for (uint32_t i = 0; i < n_slots; i++) {
     const uint32_t k = number[i];
     if (k == TS_NONE)
@@ -90,7 +90,7 @@ static struct pairs *number_slots(struct arena *arena, const struct values *valu
     slot[k] = i;
     first[k] = rows;
     for (int64_t v = INT64_MIN; values_next(&values[i], &v);)
-      index[256 * k + (uint32_t)(v - VALUES_FIRST)] = (uint8_t)count[k]++;
+      index[VALUES_BITS * k + (uint32_t)(v - VALUES_FIRST)] = (uint8_t)count[k]++;
     rows += count[k];
   }
   p->number = number;

@@ -115,7 +115,9 @@ struct undo *ir_undo(const struct ir_model *m, const struct ir_actions *actions,
     u->model = m;
     u->actions = actions;
     u->steps = steps;
-    u->bounds = bounds_find(m, actions, shape, steps);
+    u->bounds =
+        bounds_find(m, actions, shape, steps,
+                    m->assumed == NULL ? NULL : bounds_assumed(m->assumed, shape, m->arena));
     u->pairs = pairs_find(m, actions, shape, steps, u->bounds, NULL);
     u->is_plain = is_plain(m);
   }

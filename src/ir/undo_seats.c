@@ -203,7 +203,8 @@ bool undo_open_seats(struct undo *u, const struct ir_model *m, const struct ir_a
   u->model = s->apart->plain;
   u->actions = s->apart->actions;
   u->steps = seat_steps(s->apart);
-  u->bounds = bounds_find(u->model, all->actions, shape, all->steps);
+  /* A step may end in the midst of an event, where no pilot has seen the values. */
+  u->bounds = bounds_find(u->model, all->actions, shape, all->steps, NULL);
   u->pairs = pairs_find(u->model, all->actions, shape, all->steps, u->bounds, looked);
   return true;
 }

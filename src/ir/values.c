@@ -214,6 +214,21 @@ struct values values_cut(const struct values *s, const struct ir_type *type) {
   return cut;
 }
 
+enum ir_expr_kind values_turned(enum ir_expr_kind kind) {
+  switch (kind) {
+  case IR_LT:
+    return IR_GT;
+  case IR_LE:
+    return IR_GE;
+  case IR_GT:
+    return IR_LT;
+  case IR_GE:
+    return IR_LE;
+  default:
+    return kind;
+  }
+}
+
 struct values values_related(enum ir_expr_kind kind, const struct values *values,
                              const struct values *other) {
   switch (kind) {

@@ -1,6 +1,6 @@
 /* values.h - sets of the values that something may have. Private to this folder.
  *
- * The values from -32 to 223 have a bit each, so that a mark like 200 or -1 beside small
+ * The values from -32 to 287 have a bit each, so that a mark like 255 or -1 beside small
  * numbers does not fill what lies between; of the others a set has all from `low` to `high`.
  */
 #ifndef CAIRN_IR_VALUES_H
@@ -8,7 +8,7 @@
 
 #include "ir/ir.h"
 
-enum { VALUES_FIRST = -32, VALUES_BITS = 256, VALUES_WORDS = VALUES_BITS / 64 };
+enum { VALUES_FIRST = -32, VALUES_BITS = 320, VALUES_WORDS = VALUES_BITS / 64 };
 
 struct values { /* low > high: none */
   int32_t low, high;
@@ -38,6 +38,8 @@ struct values values_within(const struct values *, int64_t low, int64_t high);
 /* As they are stored in a variable of this type. */
 struct values values_cut(const struct values *, const struct ir_type *);
 int32_t values_cut_one(int32_t, const struct ir_type *);
+/* The same relation, seen from its other side. */
+enum ir_expr_kind values_turned(enum ir_expr_kind);
 /* Those that can stand in this relation to one of the other set, which has some. */
 struct values values_related(enum ir_expr_kind, const struct values *,
                              const struct values *other);

@@ -101,11 +101,14 @@ static void print_forgotten(const struct search_figures *f, FILE *out) {
     print_kept(f, out);
   }
   if (f->first.is_used)
-    fprintf(out, "first pass  %s state%s, %s event%s in %s%s; %s of counters\n",
+    fprintf(out, "first pass  %s state%s, %s event%s in %s%s; %s of %s\n",
             number_grouped(f->first.visited).at, number_plural(f->first.visited),
             number_grouped(f->first.events).at, number_plural(f->first.events),
             number_seconds(f->first.seconds).at, f->first.is_whole ? "" : ", not all",
-            number_bytes(f->first.bytes).at);
+            number_bytes(f->first.bytes).at,
+            !f->first.is_pilot  ? "counters"
+            : f->first.has_held ? "invariants, which held"
+                                : "invariants, which did not hold: searched again without");
   if (f->choice.is_used)
     fprintf(
         out,

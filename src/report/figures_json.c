@@ -225,6 +225,10 @@ static void write_first(struct json *json, const struct search_figures *f) {
   json_unsigned(json, "counters", f->first.bytes);
   json_bool(json, "complete", f->first.is_whole);
   json_unsigned(json, "uncounted", f->forgetting.uncounted);
+  if (f->first.is_pilot)
+    json_bool(json, "held", f->first.has_held);
+  else
+    json_null(json, "held");
   json_close_object(json);
 }
 

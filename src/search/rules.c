@@ -75,6 +75,18 @@ static bool forgets_backward(const struct rules_case *c) {
          (c->asked & RULES_FORWARD);
 }
 
+static bool pilots_in_vain(const struct rules_case *c) {
+  return (c->asked & RULES_PILOT) && (c->asked & RULES_AS_IS);
+}
+
+static bool pilots_and_saves(const struct rules_case *c) {
+  return (c->asked & RULES_PILOT) && (c->asked & RULES_CHECKPOINT);
+}
+
+static bool pilots_and_checks(const struct rules_case *c) {
+  return (c->asked & RULES_PILOT) && (c->asked & RULES_CHECKED);
+}
+
 static bool undoes_forward(const struct rules_case *c) {
   return (c->search->store.rebuild.variants & STORE_BACKWARD) && (c->asked & RULES_FORWARD);
 }
@@ -308,6 +320,16 @@ const struct rule rules[] = {
      "({why not backward})",
      "use --forget {forgetting forward}", "--forget pseudo-root --ltl []x<9",
      "--forget in-degree --ltl []x<9", false},
+    {"pilot, language", pilots_in_vain,
+     "what a pilot observes is compiled into the model, and nets are not compiled",
+     "leave out :pilot, or use --forget {forgetting forward}", NULL, NULL, false},
+    {"pilot, checkpoint", pilots_and_saves,
+     "what a pilot observes is not in the file of a checkpoint", "leave out :pilot",
+     "--forget pseudo-root:pilot --checkpoint c", "--forget pseudo-root --checkpoint c", false},
+    {"pilot, checked", pilots_and_checks,
+     "what a pilot observes need not be true, so the model's facts cannot be checked with it",
+     "leave out :pilot", "--forget pseudo-root:pilot --self-check",
+     "--forget pseudo-root --self-check", false},
     {"store, backward", undoes_forward,
      "--store {store}:backward undoes events to find states again: this model cannot go "
      "backward ({why not backward})",
@@ -465,21 +487,3 @@ const struct rule rules[] = {
     {0}};
 
 _Static_assert(sizeof rules / sizeof *rules <= 64, "a bit for each");
-
-uint64_t rules_all_broken(const struct rules_case *c) {
-  uint64_t broken = 0;
-  for (uint32_t i = 0; rules[i].name != NULL; i++)
-    broken |= (uint64_t)rules[i].broken(c) << i;
-  return broken;
-}
-
-const struct rule *rules_broken(const struct rules_case *c) {
-  for (const struct rule *rule = rules; rule->name != NULL; rule++)
-    if (rule->broken(c))
-      return rule;
-  return NULL;
-}
-
-const struct rule *search_refusal(const struct search_options *options) {
-  return rules_broken(&(struct rules_case){.search = options});
-}

@@ -195,8 +195,10 @@ struct search_forgetting {
 struct search_first { /* of a first search, which counted */
   bool is_used;
   bool is_whole; /* it hit no limit */
+  bool is_pilot; /* it observed values instead, */
+  bool has_held; /* and no state since had others */
   uint64_t visited, events;
-  uint64_t bytes; /* of the counters */
+  uint64_t bytes; /* of the counters, or the values */
   double seconds;
 };
 
@@ -332,6 +334,9 @@ void search_save(struct search *, struct sink *);
  * been replayed. */
 void search_run(const struct ts *, const struct search_options *, struct budget *,
                 struct search_result *);
+/* The same without estimating, where memory ran out, what other stores would have taken. */
+void search_run_once(const struct ts *, const struct search_options *, struct budget *,
+                     struct search_result *);
 void search_result_free(struct search_result *);
 
 /* Replays a trail from the initial state: calls `step` with each state in turn,

@@ -196,20 +196,24 @@ def differences(args, path, want, seed):
 
 def backward(args, path, want, seed):
     """States go that are not reached again, which needs the events that lead to each; --self-check tests these. Breadth-first,
-    and of the other orders two for each model, by turns; so of the stores that go backward one."""
+    and of the other orders two for each model, by turns; so of the stores that go backward one. Once with a pilot, which sees only
+    a part of every third model."""
     with open(path, encoding="ascii") as f:
         if "system sync" in f.read():
             return
     others = ("dfs", "bbfs:4", "alt:2,1", "random", "best:pseudo-root")
-    for order in ("bfs", others[seed % 5], others[(seed + 1 + seed // 5 % 4) % 5]):
-        got = ask(args, path, order, "--keep-going", "--forget", "pseudo-root", *(["--self-check"] if args.self_check else []))
+    plain = ["pseudo-root", *(["--self-check"] if args.self_check else [])]
+    pilot = ["pseudo-root:pilot" + ("=%d" % max(want["states"] * 3 // 4, 1) if seed % 3 == 0 else "")]
+    for order, way in (("bfs", plain), (others[seed % 5], plain), (others[(seed + 1 + seed // 5 % 4) % 5], plain),
+                       (("bfs", *others)[seed // 3 % 6], pilot)):
+        got = ask(args, path, order, "--keep-going", "--forget", *way)
         states = got["states"]
         figures = [("states", states["visited"]), ("events", got["events"]), ("deadlocks", got["deadlocks"])]
         for key, value in figures:
             if value != want[key]:
-                yield "%s, pseudo-root: %s %s, the oracle says %d" % (order, key, value, want[key])
+                yield "%s, %s: %s %s, the oracle says %d" % (order, way[0], key, value, want[key])
         if states["revisited"] != 0:
-            yield "%s, pseudo-root: %s visits again" % (order, states["revisited"])
+            yield "%s, %s: %s visits again" % (order, way[0], states["revisited"])
     for order, more in [("bfs", ""), ("dfs", ""), ("dfs", "+shorten")][seed % 3:][:1]:
         got = ask(args, path, order, "--keep-going", "--store", "comback:hash=4+cache=0+anchors=0+backward" + more)
         figures = [("states", got["states"]["stored"]), ("events", got["events"]), ("deadlocks", got["deadlocks"])]

@@ -57,6 +57,7 @@ CASES = {
 }
 
 WAYS = [(order, ["--forget", "pseudo-root"]) for order in ("bfs", "dfs", "best:pseudo-root")]
+WAYS += [("bfs", ["--forget", "pseudo-root:pilot"])]
 WAYS += [(order, ["--store", "comback:hash=4+cache=0+anchors=0+backward" + more])
          for order, more in (("bfs", ""), ("dfs", "+shorten"))]
 
@@ -86,7 +87,7 @@ def differences(args, path, plain, reduce, turn):
     """Sentences, and of how many states the number before them could not be told."""
     found, full = [], None
     for order, words in [WAYS[0], WAYS[1 + turn % (len(WAYS) - 1)]] if args.turns else WAYS:
-        check = ["--self-check"] if words[0] == "--forget" and order == "bfs" else []
+        check = ["--self-check"] if words[1] == "pseudo-root" and order == "bfs" else []
         answer = ask(args, path, "--order", order, *words, *check, *reduce)
         if answer is None:
             continue
@@ -100,7 +101,7 @@ def differences(args, path, plain, reduce, turn):
         pairs += [(key, answer[key], plain[key]) for key in ("events", "deadlocks", "errors", "verdict")]
         found += ["%s %s: %s %s, not %s" % (order, " ".join([*words, *reduce]), what, got, want)
                   for what, got, want in pairs if got != want]
-        if forgets:
+        if words[1] == "pseudo-root":
             full = states["kept_full"] / max(1, states["visited"])
     return found, full
 

@@ -2,14 +2,14 @@
 """--forget pseudo-root on real models, against the search that forgets nothing.
 
     once.py [--cairn PROGRAM] [--dve STATES] [--nets N] [--promela N] [--limits] [--orders LIST] [--time SECONDS]
-            [--seconds N] [--table FILE] [MODEL…]
+            [--pilot] [--seconds N] [--table FILE] [MODEL…]
 
 All BEEM models of at most --dve states, the --nets smallest nets, and the --promela smallest models in Promela,
 each in every order: the states visited must be exactly those of the full search, each once; events, deadlocks and
 errors must be the same. --limits: then again with room for 50, 30 and 10 % of the most states that were stored;
 a search that ends must have the same verdict and at least as many visits and deadlocks, exactly as many if it did not go
 on as state caching; one that gives up must say why. Searches that take longer than --time (60) are counted as cut short, and what
-the program refuses by its words. --table adds a line for each search. Without the reference models (CAIRN_SHARED) all is
+the program refuses by its words. --pilot: all with pseudo-root:pilot. --table adds a line for each search. Without the reference models (CAIRN_SHARED) all is
 skipped.
 """
 import argparse
@@ -66,7 +66,7 @@ class Run:
 
     def search(self, name, words, plain, order, size=None):
         """The answer, or None; counts what came of it."""
-        forget = "pseudo-root" + ("" if size is None else ",size=%d" % size)
+        forget = "pseudo-root" + (":pilot" if self.args.pilot else "") + ("" if size is None else ",size=%d" % size)
         got = reference.ask(self.args, words, [*PLAIN, "--time", str(self.args.time), "--order", order, "--forget", forget])
         key = "limited" if size else "whole"
         if "refused" in got:
@@ -112,6 +112,7 @@ def main():
     parser.add_argument("--promela", type=int, default=0, dest="most_promela")
     parser.add_argument("--orders", default=ORDERS)
     parser.add_argument("--limits", action="store_true")
+    parser.add_argument("--pilot", action="store_true")
     parser.add_argument("--time", type=int, default=60)
     parser.add_argument("--seconds", type=float)
     parser.add_argument("--table")

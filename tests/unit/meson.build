@@ -38,6 +38,7 @@ unit_tests = [
   ['reduce', [search_lib, store_lib, ts_lib, base_lib]],
   ['recall', [search_lib, store_lib, ts_lib, base_lib]],
   ['seen', [search_lib, store_lib, ts_lib, base_lib]],
+  ['observed', [ts_lib, base_lib]],
   ['path', [search_lib, store_lib, ts_lib, base_lib]],
   ['farkas', [net_lib, ts_lib, base_lib]],
   ['base', [base_lib]],

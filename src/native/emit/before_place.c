@@ -93,6 +93,8 @@ struct before_text before_unless(const struct before *b, uint32_t slot,
 
 /* ---- values ------------------------------------------------------------------------------ */
 
+enum { SPAN = 512 }; /* of values that a table numbers: a power of two, VALUES_BITS at least */
+
 /* What slots of channels' messages have is not known here. */
 static struct values ever(const struct before *b, uint32_t slot) {
   const struct ir_model *m = b->u->model;
@@ -125,8 +127,7 @@ const struct before_space *before_space(struct before *b, uint32_t slot) {
   for (int64_t at = INT64_MIN; values_next(&all, &at);)
     s->value[s->n++] = (int32_t)at;
   s->dense = (int64_t)s->value[s->n - 1] - s->value[0] == (int64_t)s->n - 1;
-  const bool fits = s->dense || (s->value[0] >= VALUES_FIRST &&
-                                 s->value[s->n - 1] < VALUES_FIRST + VALUES_BITS);
+  const bool fits = s->dense || (int64_t)s->value[s->n - 1] - s->value[0] < SPAN;
   s->state = fits ? BEFORE_NUMBERED : BEFORE_MANY;
   return s;
 }
@@ -151,8 +152,8 @@ bool before_is_numbered(struct before *b, const struct before_slot *at) {
 }
 
 static void print_numbers(struct emit *e, const struct before_space *s, uint32_t variable) {
-  text_printf(&e->tables, "static const uint8_t number_%u[%u] = {", variable, VALUES_BITS);
-  for (uint32_t i = 0, k = 0; i < VALUES_BITS; i++) {
+  text_printf(&e->tables, "static const uint8_t number_%u[%u] = {", variable, SPAN);
+  for (uint32_t i = 0, k = 0; i < SPAN; i++) {
     const bool is_value = k < s->n && s->value[k] - s->value[0] == (int32_t)i;
     text_printf(&e->tables, "%u,", is_value ? k++ : 0);
   }
@@ -180,8 +181,8 @@ struct before_text before_number(struct before *b, uint32_t slot, const char *ce
     if (!s->has_numbers)
       print_numbers(b->e, s, variable);
     s->has_numbers = true;
-    snprintf(text.at, sizeof text.at, "number_%u[((uint32_t)%s - %uu) & 255]", variable,
-             cell_text, (unsigned)s->value[0]);
+    snprintf(text.at, sizeof text.at, "number_%u[((uint32_t)%s - %uu) & %u]", variable,
+             cell_text, (unsigned)s->value[0], SPAN - 1);
   }
   return text;
 }

@@ -30,6 +30,19 @@ static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32
   return to;
 }
 
+struct search_options first_options(const struct search_options *options) {
+  struct search_options first = *options;
+  first.store = (struct search_store_options){.kind = store_by_name(FIRST_STORE),
+                                              .hash_bits = options->store.hash_bits};
+  first.forget = (struct search_forget_options){0};
+  first.checkpoint = (struct search_checkpoint_options){0};
+  first.watch = NULL;
+  first.visit = NULL;
+  first.parents = false;
+  first.growth = NULL;
+  return first;
+}
+
 bool first_begin(struct first *first, const struct search_options *options,
                  struct budget *budget) {
   first->watch = (struct watch){.hears = WATCH_ANSWERED | WATCH_LOOKED,
@@ -37,15 +50,8 @@ bool first_begin(struct first *first, const struct search_options *options,
                                 .answered = answered};
   first->second = *options;
   first->second.forget.counters = &first->counters;
-  first->options = *options;
-  first->options.store = (struct search_store_options){.kind = store_by_name(FIRST_STORE),
-                                                       .hash_bits = options->store.hash_bits};
-  first->options.forget = (struct search_forget_options){0};
-  first->options.checkpoint = (struct search_checkpoint_options){0};
+  first->options = first_options(options);
   first->options.watch = &first->watch;
-  first->options.visit = NULL;
-  first->options.parents = false;
-  first->options.growth = NULL;
   if (counters_open(&first->counters, options->forget.parameter, budget))
     return true;
   first->second.forget.counters = NULL; /* it will find no memory either, and says so */

@@ -23,4 +23,8 @@ bool first_begin(struct first *, const struct search_options *, struct budget *)
 void first_done(struct first *, const struct search_result *);
 void first_end(struct first *);
 
+/* The options of a search that comes before one with these: it keeps hashes, and nothing else.
+ */
+struct search_options first_options(const struct search_options *);
+
 #endif

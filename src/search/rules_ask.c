@@ -1,0 +1,20 @@
+/* rules_ask.c - which rules of the table a search breaks. */
+#include "search/rules.h"
+
+uint64_t rules_all_broken(const struct rules_case *c) {
+  uint64_t broken = 0;
+  for (uint32_t i = 0; rules[i].name != NULL; i++)
+    broken |= (uint64_t)rules[i].broken(c) << i;
+  return broken;
+}
+
+const struct rule *rules_broken(const struct rules_case *c) {
+  for (const struct rule *rule = rules; rule->name != NULL; rule++)
+    if (rule->broken(c))
+      return rule;
+  return NULL;
+}
+
+const struct rule *search_refusal(const struct search_options *options) {
+  return rules_broken(&(struct rules_case){.search = options});
+}

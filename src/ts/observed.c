@@ -1,0 +1,152 @@
+/* observed.c - values and pairs of values of some states. See observed.h. */
+#include "ts/observed.h"
+
+#include <string.h>
+
+struct watched {
+  struct ts_slot slot;
+  int32_t low, high;
+  int32_t last; /* in the state that was added last */
+};
+
+/* Of one of the first slots. */
+struct listed {
+  uint32_t n;
+  bool has_many;
+  int32_t value[OBSERVED_VALUES];
+  uint64_t *with[OBSERVED_VALUES]; /* by place, then by the other slot */
+};
+
+struct observed {
+  struct budget *budget;
+  uint32_t n_slots, n_listed, stride;
+  uint64_t bytes;
+  uint8_t *row;
+  struct watched *watched;
+  struct listed *listed;
+  /* Of the state that was added last, by slot: its value as a bit, and what goes with that. 0
+   * and NULL where it has many. */
+  uint64_t bit[OBSERVED_SLOTS];
+  uint64_t *with[OBSERVED_SLOTS];
+};
+
+static void *room(struct observed *o, size_t n, size_t size) {
+  void *at = budget_alloc(o->budget, BUDGET_OTHER, (n + 1) * size);
+  o->bytes += at == NULL ? 0 : (n + 1) * size;
+  return at;
+}
+
+static void give_back(const struct observed *o, void *at, size_t n, size_t size) {
+  budget_free(o->budget, BUDGET_OTHER, at, (n + 1) * size);
+}
+
+void observed_close(struct observed *o) {
+  if (o == NULL)
+    return;
+  for (uint32_t i = 0; o->listed != NULL && i < o->n_listed; i++)
+    for (uint32_t k = 0; k < o->listed[i].n; k++)
+      give_back(o, o->listed[i].with[k], o->n_listed, sizeof(uint64_t));
+  give_back(o, o->listed, o->n_listed, sizeof *o->listed);
+  give_back(o, o->watched, o->n_slots, sizeof *o->watched);
+  give_back(o, o->row, o->stride, 1);
+  budget_free(o->budget, BUDGET_OTHER, o, sizeof *o);
+}
+
+struct observed *observed_open(const struct ts_shape *shape, struct budget *budget) {
+  struct observed *o = budget_alloc(budget, BUDGET_OTHER, sizeof *o);
+  if (o == NULL)
+    return NULL;
+  o->budget = budget;
+  o->bytes = sizeof *o;
+  o->n_slots = shape->n_slots;
+  o->n_listed = o->n_slots < OBSERVED_SLOTS ? o->n_slots : OBSERVED_SLOTS;
+  o->stride = ts_stride(shape);
+  o->row = room(o, o->stride, 1);
+  o->watched = room(o, o->n_slots, sizeof *o->watched);
+  o->listed = room(o, o->n_listed, sizeof *o->listed);
+  if (o->row == NULL || o->watched == NULL || o->listed == NULL) {
+    observed_close(o);
+    return NULL;
+  }
+  for (uint32_t i = 0; i < o->n_slots; i++)
+    o->watched[i] = (struct watched){shape->slot[i], INT32_MAX, INT32_MIN, 0};
+  return o;
+}
+
+/* One of the first slots has this value now. True: it was not in its list. */
+static bool list_value(struct observed *o, uint32_t slot, int32_t value) {
+  struct listed *it = &o->listed[slot];
+  uint32_t place = 0;
+  if (it->has_many)
+    return false;
+  while (place < it->n && it->value[place] != value)
+    place++;
+  const bool is_new = place == it->n;
+  if (is_new && place < OBSERVED_VALUES) {
+    it->value[place] = value;
+    it->with[place] = room(o, o->n_listed, sizeof(uint64_t));
+    it->n += it->with[place] != NULL;
+  }
+  it->has_many = place == it->n;
+  o->bit[slot] = it->has_many ? 0 : UINT64_C(1) << place;
+  o->with[slot] = it->has_many ? NULL : it->with[place];
+  return is_new;
+}
+
+/* The value of a slot beside those of all others. True: a pair is new. That is seldom, so the
+ * loop that finds it out only reads, and compilers make vector code of it. */
+static bool add_pairs(struct observed *o, uint32_t slot) {
+  uint64_t *with = o->with[slot], fresh = 0;
+  if (with == NULL)
+    return false;
+  for (uint32_t i = 0; i < o->n_listed; i++)
+    fresh |= o->bit[i] & ~with[i];
+  for (uint32_t i = 0; fresh != 0 && i < o->n_listed; i++) {
+    with[i] |= o->bit[i];
+    if (o->with[i] != NULL)
+      o->with[i][slot] |= o->bit[slot];
+  }
+  return fresh != 0;
+}
+
+bool observed_add(struct observed *o, const uint8_t *state, uint32_t length) {
+  uint32_t changed[OBSERVED_SLOTS], n_changed = 0;
+  bool is_new = false;
+  memcpy(o->row, state, length);
+  memset(o->row + length, 0, o->stride - length);
+  for (uint32_t i = 0; i < o->n_slots; i++) {
+    struct watched *it = &o->watched[i];
+    const int32_t value = (int32_t)ts_value(&it->slot, o->row);
+    if (value == it->last && it->low <= it->high)
+      continue;
+    is_new |= value < it->low || value > it->high;
+    it->low = value < it->low ? value : it->low;
+    it->high = value > it->high ? value : it->high;
+    it->last = value;
+    if (i < o->n_listed) {
+      is_new |= list_value(o, i, value);
+      changed[n_changed++] = i;
+    }
+  }
+  for (uint32_t i = 0; i < n_changed; i++)
+    is_new |= add_pairs(o, changed[i]);
+  return is_new;
+}
+
+struct observed_values observed_values(const struct observed *o, uint32_t slot) {
+  struct observed_values values = {o->watched[slot].low, o->watched[slot].high, 0, NULL};
+  if (slot < o->n_listed && !o->listed[slot].has_many) {
+    values.n = o->listed[slot].n;
+    values.at = o->listed[slot].value;
+  }
+  return values;
+}
+
+uint64_t observed_with(const struct observed *o, uint32_t slot, uint32_t place,
+                       uint32_t other) {
+  return o->listed[slot].with[place][other];
+}
+
+uint64_t observed_bytes(const struct observed *o) {
+  return o->bytes;
+}
