@@ -268,8 +268,30 @@ static bool is_active(enum search_grade grade, uint64_t often) {
   return worth_is_active(&w, grade);
 }
 
+/* After how many times of being judged a grade has stopped, up to 20. It leaves something out
+ * in one state of `often`, which stays away the first `good` times; `lost` of 64 walks miss. */
+static uint32_t times_to_stop(uint32_t good, uint64_t often, uint32_t lost) {
+  struct worth w;
+  uint32_t times = 0;
+  worth_open(&w, &judged_soon);
+  while (times < 20 && !w.grade[SEARCH_GRADE_CLUSTER].stopped) {
+    if (worth_walks(&w))
+      worth_note_walk(&w, w.turn, w.walks >= lost);
+    if (w.turn % often == 0 && worth_won(&w, SEARCH_GRADE_CLUSTER, 1))
+      worth_note(&w, SEARCH_GRADE_CLUSTER, w.turn, times >= good);
+    worth_tried(&w, SEARCH_GRADE_CLUSTER, 300);
+    worth_turn(&w, true, 2);
+    times += w.judged == w.turn;
+  }
+  return times;
+}
+
 static void test_worth(void **state) {
   (void)state;
+  assert_int_equal(times_to_stop(0, 1, 16), 1);
+  assert_in_range(times_to_stop(1, 1, 16), 3, 10); /* notes of before count, but not for ever */
+  assert_int_equal(times_to_stop(20, 25, 4), 1);
+  assert_true(times_to_stop(20, 25, 48) > 1); /* little is left out, and cuts off much */
   assert_true(stops_by_walks(64, 500));
   assert_false(stops_by_walks(32, 500));
   assert_false(stops_by_walks(64, 120)); /* that none is missed may be luck */

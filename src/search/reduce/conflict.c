@@ -175,24 +175,32 @@ static uint64_t *set_of(const struct making *m, uint64_t *sets, uint32_t shared,
   return sets + ((uint64_t)shared * TS_TOUCH_WAYS + way) * m->conflict->words;
 }
 
+/* A step from this location touches an item. A set that has a location has all from which that
+ * is reached, so mostly nothing is to be done. *gone: `seen` is of this location. */
+static void add_touch(struct making *m, uint32_t location, const struct ts_touch *touch,
+                      bool *gone) {
+  const uint32_t shared = m->shared[touch->item];
+  for (uint32_t way = 0; way < TS_TOUCH_WAYS && shared != TS_NONE; way++) {
+    uint64_t *set = set_of(m, m->where, shared, way);
+    if (!(touch->ways >> way & 1) || bits_test(set, location))
+      continue;
+    if (!*gone)
+      go_back_from(m, location);
+    *gone = true;
+    bits_unite(m->conflict->words, set, m->seen);
+  }
+}
+
+/* The last locations first: they are reached from most others. */
 static void find_where(struct making *m) {
   const struct ts_control *c = m->control;
-  for (uint32_t l = 0; l < c->n_locations; l++) {
+  for (uint32_t l = c->n_locations; l-- > 0;) {
     bool gone = false;
     for (uint32_t s = c->first_step[l]; s < c->first_step[l + 1]; s++) {
       if (c->step[s].flags & TS_STEP_WAITS)
         continue;
-      for (uint32_t i = c->first_touch[s]; i < c->first_touch[s + 1]; i++) {
-        uint32_t shared = m->shared[c->touch[i].item];
-        if (shared == TS_NONE)
-          continue;
-        if (!gone)
-          go_back_from(m, l);
-        gone = true;
-        for (uint32_t way = 0; way < TS_TOUCH_WAYS; way++)
-          if (c->touch[i].ways >> way & 1)
-            bits_unite(m->conflict->words, set_of(m, m->where, shared, way), m->seen);
-      }
+      for (uint32_t i = c->first_touch[s]; i < c->first_touch[s + 1]; i++)
+        add_touch(m, l, &c->touch[i], &gone);
     }
   }
 }

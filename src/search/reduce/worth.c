@@ -18,12 +18,17 @@ enum {
   EVENT = 110,          /* looks at steps that take as long as an event */
   OFTEN = 32,           /* one try of this many leaves something out */
   STATES = 10,          /* that stay away with one that does; */
-  STATES_FEW = 5,       /* of those that only a stubborn set leaves out; */
+  STATES_FEW = 4,       /* of those that only a stubborn set leaves out; */
   LEAST_LOST = 3,       /* ends of walks, where fewer are missed: see may_pay */
   SELDOM = 10,          /* so many times more, if it is seldom that one is left out, */
   CHEAP = EVENT / 2,    /* and so many looks at steps for each state are taken then */
   TIMES_LESS = 16       /* so much rarer than at first samples may become */
 };
+
+/* What is left of the weight of a note each time the grades are judged. The notes of one time
+ * are too few: asked again and again they would stop each grade at last by bad luck, and then
+ * most of what it has cut off so far is reached after all. */
+static const double FADING = 0.75;
 
 void worth_open(struct worth *w, const struct search_reduce_options *options) {
   memset(w, 0, sizeof *w);
@@ -101,6 +106,10 @@ void worth_reached(struct worth *w, uint64_t raw) {
     }
 }
 
+static double events_of_a_state(const struct worth *w) {
+  return w->full_states == 0 ? 2 : (double)w->full_events / (double)w->full_states;
+}
+
 /* Whether what a grade has saved is worth what it took. What it leaves out seldom may be what
  * matters: a few choices can cut off a third of all states, each of which is reached by some
  * other way as long as it is. So it has to be dear before it is asked whether that pays. Where
@@ -110,8 +119,10 @@ static bool pays(const struct worth *w, enum search_grade grade) {
   bool seldom = g->won * OFTEN < g->tried;
   if (seldom ? g->work < (w->turn - w->judged) * CHEAP : g->noted < w->few_notes)
     return true;
-  double events = w->full_states == 0 ? 2 : (double)w->full_events / (double)w->full_states;
-  double away = g->noted < w->few_notes ? 1 : (double)g->absent / (double)g->noted;
+  double events = events_of_a_state(w);
+  double away = g->noted < w->few_notes ? 1
+                                        : ((double)g->absent + g->absent_before) /
+                                              ((double)g->noted + g->noted_before);
   double event = grade == SEARCH_GRADE_ALONE ? 1 : 0.25;
   double states = grade == SEARCH_GRADE_STUBBORN ? STATES_FEW : STATES;
   states *= seldom ? SELDOM : 1;
@@ -130,12 +141,24 @@ static bool may_pay(const struct worth *w, enum search_grade grade, uint64_t lef
   if (w->walks < WORTH_WALKS / 4 || g->noted < w->few_notes || g->won * OFTEN < g->tried ||
       2 * g->absent > g->noted)
     return true;
-  double events = w->full_states == 0 ? 2 : (double)w->full_events / (double)w->full_states;
+  double events = events_of_a_state(w);
   double part = left == 0 ? 0 : (double)g->left / (double)left;
   double lost = w->lost + 1 < LEAST_LOST ? LEAST_LOST : w->lost + 1.0;
   double states = (double)(w->turn - w->judged) * lost / (w->walks - w->lost + 1.0);
   double saved = (double)g->left * 0.25 + part * STATES * states * (1 + events);
   return saved * EVENT >= (double)g->work;
+}
+
+/* Whether it pays by what walks miss, taken as it is: nearly all that the grade left out stays
+ * away, and so much with it that `pays` thinks too little of it. */
+static bool cuts_off_much(const struct worth *w, enum search_grade grade, uint64_t left) {
+  const struct worth_grade *g = &w->grade[grade];
+  if (w->walks < WORTH_WALKS / 4 || g->noted < w->few_notes || 4 * g->absent < 3 * g->noted ||
+      left == 0)
+    return false;
+  double states = (double)(w->turn - w->judged) * w->lost / (w->walks - w->lost + 1.0);
+  return (double)g->left / (double)left * states * (1 + events_of_a_state(w)) * EVENT >=
+         (double)g->work;
 }
 
 static void judge(struct worth *w) {
@@ -144,7 +167,11 @@ static void judge(struct worth *w) {
     left += w->grade[i].left;
   for (uint32_t i = 0; i < SEARCH_GRADES; i++) {
     struct worth_grade *g = &w->grade[i];
-    g->stopped |= !pays(w, (enum search_grade)i) || !may_pay(w, (enum search_grade)i, left);
+    const enum search_grade grade = (enum search_grade)i;
+    g->stopped |=
+        !(pays(w, grade) && may_pay(w, grade, left)) && !cuts_off_much(w, grade, left);
+    g->noted_before = FADING * (g->noted_before + (double)g->noted);
+    g->absent_before = FADING * (g->absent_before + (double)g->absent);
     g->wins = g->left = g->work = g->noted = g->absent = g->nothing = 0;
   }
   w->n_notes = w->walks = w->lost = 0;

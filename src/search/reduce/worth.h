@@ -32,6 +32,8 @@ struct worth_grade {
   uint64_t left, work;    /* events left out; steps looked at, in all tries */
   uint64_t nothing;       /* of those noted: where no event was left out after all */
   uint64_t noted, absent; /* states that were left out: noted, and not reached so far */
+  double noted_before,
+      absent_before; /* the same when it was judged before, the longer ago the less */
   bool stopped;
 };
 
