@@ -2,9 +2,10 @@
 """--forget pseudo-root on BEEM models: peaks, beside state caching with as much room; or times, beside forgetting nothing.
 
     pseudo_root.py [--cairn PROGRAM] [--count N] [--least STATES] [--most STATES] [--time SECONDS] [--table FILE] [--times N]
+                   [--forget WAY]
 
 For --count (40) BEEM models, spread over all of --least (1,000) to --most (30,000) states: the most states stored at a time with
-pseudo-root, breadth-first; then --forget cache of that size in the orders bfs and dfs: visits for each state,
+pseudo-root, breadth-first, or with what --forget says; then --forget cache of that size in the orders bfs and dfs: visits for each state,
 or that it gave up. Visits are given up at ten for each state.
 
 --times N: of the same models the processor time without forgetting and with pseudo-root, breadth-first, the least of N runs of each,
@@ -34,7 +35,7 @@ def visits(got, states):
 def measure(args, words):
     """(states, peak, kept for what is not reached, visits of each cache), or None."""
     limit = ["--time", str(args.time)]
-    got = reference.ask(args, words, [*PLAIN, *limit, "--forget", "pseudo-root"])
+    got = reference.ask(args, words, [*PLAIN, *limit, "--forget", args.forget])
     if "limit" not in got or got["limit"] is not None:
         return None
     s = got["states"]
@@ -57,7 +58,7 @@ def seconds(args, words):
 
 def times(args, words):
     """The least of: the whole run and its beginning alone, without forgetting; the same with pseudo-root. None: it failed."""
-    forget, stop = ["--forget", "pseudo-root"], ["--max-states", "1"]
+    forget, stop = ["--forget", args.forget], ["--max-states", "1"]
     runs = [[seconds(args, words + more) for more in ([], stop, forget, forget + stop)] for _ in range(args.times)]
     return None if any(t is None for run in runs for t in run) else [min(column) for column in zip(*runs)]
 
@@ -93,6 +94,7 @@ def main():
     parser.add_argument("--least", type=int, default=1000)
     parser.add_argument("--most", type=int, default=30000, dest="dve")
     parser.add_argument("--time", type=int, default=600)
+    parser.add_argument("--forget", default="pseudo-root")
     parser.add_argument("--table")
     parser.add_argument("--times", type=int)
     args = parser.parse_args()
@@ -115,7 +117,7 @@ def main():
         rows.append(row)
         cells = [name, *row[:4], *("gave up" if v is None else "%.2f" % v for v in row[4])]
         lines.append("\t".join(map(str, cells)))
-        print("%-24s %7d states, %3.0f %% stored; %d and %d stayed; visits %s" % (name, row[0], 100 * row[1] / row[0], row[2], row[3],
+        print("%-24s %7d states, %3.0f %% stored; %s and %s stayed; visits %s" % (name, row[0], 100 * row[1] / row[0], row[2], row[3],
                                                                                 ", ".join(cells[5:])), flush=True)
     shares = [100 * r[1] / r[0] for r in rows]
     print("%d models: %.1f %% at least, %.0f %% in the geometric mean, median %.0f %%, at most %.0f %%" %
