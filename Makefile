@@ -95,6 +95,7 @@ soundness: all
 	@build/tests/soundness/pressure -n 100000
 	@build/tests/soundness/cycles -n 1000000
 	@tests/soundness/models.py --cairn build/cairn
+	@for way in por por:alone por:chosen por:stubborn; do python3 tests/soundness/por.py --cairn build/cairn --reduce $$way --most 200000 || exit 1; done
 	@tests/soundness/once.py --cairn build/cairn --dve 20000 --nets 60 --promela 100 --limits
 	@tests/soundness/once.py --cairn build/cairn --dve 20000 --promela 100 --pilot
 	@tests/backward/random_models.py --count 1000

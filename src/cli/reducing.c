@@ -35,7 +35,17 @@ static bool is_word(const char *word, size_t length, const char *name) {
   return length == strlen(name) && memcmp(word, name, length) == 0;
 }
 
-/* The ":N", ":always" and ":force" of a word that ends at `end`. */
+/* "always", or the name of the one grade that is always tried. */
+static bool read_grades(const char *text, const char *end, struct search_reduce_options *r) {
+  const size_t length = (size_t)(end - text);
+  for (uint32_t g = 0; g < SEARCH_GRADES; g++)
+    if (is_word(text, length, search_grade_name((enum search_grade)g)))
+      r->without = ((1u << SEARCH_GRADES) - 1) & ~(1u << g);
+  r->always = r->without != 0 || is_word(text, length, "always");
+  return r->always;
+}
+
+/* The ":N", the grades and ":force" of a word that ends at `end`. */
 static bool read_rest(const struct reduction_kind *kind, const char *text, const char *end,
                       struct search_reduce_options *r) {
   char *after;
@@ -46,10 +56,8 @@ static bool read_rest(const struct reduction_kind *kind, const char *text, const
     r->parameter = number > UINT32_MAX ? UINT32_MAX : (uint32_t)number;
     text = after;
   }
-  if ((kind->traits & REDUCTION_CHOOSES) && is_word(text, (size_t)(end - text), ":always")) {
-    r->always = true;
+  if ((kind->traits & REDUCTION_CHOOSES) && *text == ':' && read_grades(text + 1, end, r))
     return true;
-  }
   bool forced = is_word(text, (size_t)(end - text), ":force");
   if (forced && r->beside != NULL && kind == r->kind)
     return false; /* it is for the other one */
@@ -76,7 +84,7 @@ static const struct reduction_kind *add_kind(const struct reduction_kind *kind,
   return NULL;
 }
 
-/* A reduction, NAME[:N][:force] or NAME:always, which ends at `end`. */
+/* A reduction, NAME[:N][:force] or NAME:GRADES, which ends at `end`. */
 static const char *read_kind(struct loaded *l, const char *word, const char *end,
                              struct search_options *search) {
   size_t length = (size_t)(end - word), name = strcspn(word, ":,");
@@ -110,9 +118,10 @@ static const char *read_kind(struct loaded *l, const char *word, const char *end
     return arena_printf(l->arena, "--reduce %.*s: write %s:N, with N from %u to %u", shown,
                         word, kind->name, kind->least, kind->most);
   return arena_printf(l->arena, "--reduce %.*s: %s after %s: leave it out", shown, word,
-                      kind->traits & REDUCTION_LOSES     ? "there can only be :force"
-                      : kind->traits & REDUCTION_CHOOSES ? "there can only be :always"
-                                                         : "there is nothing to be said",
+                      kind->traits & REDUCTION_LOSES ? "there can only be :force"
+                      : kind->traits & REDUCTION_CHOOSES
+                          ? "there can only be :always, :alone, :chosen or :stubborn"
+                          : "there is nothing to be said",
                       kind->name);
 }
 

@@ -96,6 +96,9 @@ static void reduce_fill(const struct reduction_kind *kind, uint32_t number, bool
         !forced   ? kind->summary
         : chooses ? "the same, also where it takes more time than it saves: for less memory"
                   : "the same, but goes on where states may be lost, and is partial then");
+  if (forced && chooses)
+    snprintf(v->argument, sizeof v->argument,
+             "alone, chosen or stubborn in place of always: by this grade only");
   if (kind->most == 0)
     snprintf(v->form, sizeof v->form, "%s%s", kind->name, force);
   else

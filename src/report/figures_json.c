@@ -167,8 +167,6 @@ static void write_shares(struct json *json, const struct search_figures *f) {
   json_real(json, "visited_share", (double)f->visited / reached);
 }
 
-static const char *const grade_name[SEARCH_GRADES] = {"alone", "chosen", "stubborn"};
-
 /* How many states were expanded in part. */
 static void write_choice(struct json *json, const struct search_figures *f) {
   if (f == NULL || !f->choice.is_used) {
@@ -177,14 +175,14 @@ static void write_choice(struct json *json, const struct search_figures *f) {
   }
   json_object(json, "reduced", true);
   for (uint32_t g = 0; g < SEARCH_GRADES; g++)
-    json_unsigned(json, grade_name[g], f->choice.reduced[g]);
+    json_unsigned(json, search_grade_name((enum search_grade)g), f->choice.reduced[g]);
   json_unsigned(json, "refused", f->choice.refused);
   json_unsigned(json, "untried", f->choice.untried);
   json_unsigned(json, "left_out", f->choice.left_out);
   json_array(json, "stopped", true);
   for (uint32_t g = 0; g < SEARCH_GRADES; g++)
     if (f->choice.stopped[g])
-      json_string(json, NULL, grade_name[g]);
+      json_string(json, NULL, search_grade_name((enum search_grade)g));
   json_close_array(json);
   json_close_object(json);
 }

@@ -63,3 +63,8 @@ const char *search_limit_text(enum search_limit limit) {
       "an event led back to the stack, where this reduction may lose states"};
   return text[limit];
 }
+
+const char *search_grade_name(enum search_grade grade) {
+  static const char *const names[SEARCH_GRADES] = {"alone", "chosen", "stubborn"};
+  return names[grade];
+}

@@ -98,7 +98,7 @@ struct search_reduce_options {
   bool forced; /* goes on where it may lose states, and is partial then */
   bool always; /* one that chooses does so in every state, whatever that costs */
   const uint32_t *action_rank; /* place of each action in the order; NULL: its number */
-  unsigned without;            /* for tests: grades that are not used, 1 << enum search_grade */
+  unsigned without;            /* grades that are not used, 1 << enum search_grade */
   uint64_t judge_at; /* for tests: one that chooses is judged after that many states; 0: when it
                       * is time */
 };
@@ -354,6 +354,7 @@ bool search_trail_cycles(const struct ts *, const struct search_trail *, struct 
 
 const char *search_verdict_name(enum search_verdict);     /* "verified" … */
 const char *search_guarantee_name(enum search_guarantee); /* "exact" … */
+const char *search_grade_name(enum search_grade);         /* "alone" … */
 const char *search_error_name(enum search_error_kind); /* as in the JSON: "model-error" … */
 /* What it is called that a state violates the property. */
 enum search_error_kind search_property_error(const struct ts_property *);

@@ -172,6 +172,16 @@ def check_reductions(t):
             assert (answer["states"]["stored"], answer["events"]) == (36, 35), answer
 
 
+def check_por_with_too_many_steps_for_rows(t):
+    """Beyond 4,096 steps conflicts are found by items. Q must not go first for good while P can still write x."""
+    steps = ["s%d -> s%d { %s }" % (i, i + 1, {3000: "effect x = 1;", 4000: "effect x = 2;"}.get(i, "")) for i in range(4200)]
+    t.file("m.dve", "byte x;\nprocess P { state %s; init s0; trans %s; }\n" % (", ".join("s%d" % i for i in range(4201)), ", ".join(steps)) +
+           "process Q { byte y; state a, b; init a; trans a -> b { effect y = x; }; }\nsystem async;\n")
+    plain, reduced = t.check("m.dve"), t.check("m.dve", "--reduce", "por")
+    assert reduced["deadlocks"] == plain["deadlocks"] == 3, (plain, reduced)
+    assert reduced["states"]["stored"] < 0.7 * plain["states"]["stored"], (plain, reduced)
+
+
 def check_forgetting_refused(t):
     t.file("m.dve", ROUND)
     for words, phrase in [
@@ -200,7 +210,7 @@ def check_forgetting_refused(t):
             (["--reduce", "por,sleep:1"], "goes by the stack of a depth-first search"),
             (["--reduce", "por,sleep:1", "--order", "dfs", "--forget", "cache"], "leave out --forget, or use"),
             (["--reduce", "por,edge-lean:force"], "--reduce edge-lean never loses a state"),
-            (["--reduce", "sleep:1,por:force", "--order", "dfs"], "there can only be :always after por"),
+            (["--reduce", "sleep:1,por:force", "--order", "dfs"], "there can only be :always, :alone, :chosen or :stubborn after por"),
             (["--ltl", "[] <> x < 3", "--reduce", "por,edge-lean"], "leaves out events, and a cycle may need one"),
             (["--forget", "cache", "--allow-lossy"], "without --forget"),
             (["--forget", "sweep-line", "--progress", "x", "--allow-lossy"], "without --forget"),

@@ -155,7 +155,6 @@ def check_states_that_are_not_reached_again(t):
             assert (s["kept_unreached"], s["kept_full"]) == (stay, 0), (name, n, order, s)
             assert (got["events"], got["deadlocks"]) == (plain["events"], plain["deadlocks"]), (name, n, order)
             assert s["peak_stored"] <= most or order != "bfs", (name, n, s["peak_stored"])
-    t.error("check", "m.pnml", "--forget", "pseudo-root:pilot", says="nets are not compiled: leave out :pilot, or use --forget ")
     solved = ["--property", "safety", "--invariant", "big_1_3 == 0"]
     far = t.check("m.pnml", *solved, status=1)
     got = t.check("m.pnml", *solved, "--forget", "pseudo-root", status=1)

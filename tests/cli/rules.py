@@ -51,6 +51,8 @@ def main():
         (Path(folder) / "m.pml").write_text(PROMELA)
         for name, sentence, refused, instead in found:
             model = "m.pml" if "--no-deadlock" in refused else "m.dve"  # where deadlocks are errors
+            if "--token-bits" in refused:
+                model = source.resolve() / "models/philosophers.pnml"
             done = run(cairn, "check", *refused.split(), model, cwd=folder)
             check(done.returncode == 2 and done.stderr == f"error: {sentence}\n",
                   f"{name}: {refused}: {done.stderr}not: {sentence}")
@@ -64,7 +66,7 @@ def main():
     for value in values:
         check(f"\n\\fB{value}\\fR: " in manual, f"the manual lacks {value}")
         word = value.split("[")[0]
-        word = word if word.count(":") == 0 or word.startswith(("tnf", "sleep", "por,")) else word.split(":")[0] + ":"
+        word = word if word.count(":") == 0 or word.startswith(("tnf", "sleep", "por")) else word.split(":")[0] + ":"
         check(re.search(rf"[' ]{re.escape(word)}[' ]", completion), f"the completion lacks {word}")
     for says in failed:
         print(says)

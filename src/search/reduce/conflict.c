@@ -175,8 +175,7 @@ static uint64_t *set_of(const struct making *m, uint64_t *sets, uint32_t shared,
   return sets + ((uint64_t)shared * TS_TOUCH_WAYS + way) * m->conflict->words;
 }
 
-/* A step from this location touches an item. A set that has a location has all from which that
- * is reached, so mostly nothing is to be done. *gone: `seen` is of this location. */
+/* A set that has a location has all that lead there. *gone: `seen` is of this location. */
 static void add_touch(struct making *m, uint32_t location, const struct ts_touch *touch,
                       bool *gone) {
   const uint32_t shared = m->shared[touch->item];
