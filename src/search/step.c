@@ -296,17 +296,11 @@ static uint64_t room_for(struct worker *w) {
   return room < states - stored ? room : states - stored;
 }
 
-/* Whether this row is of a stored state which somebody heard of, before memory ran out for
- * another row. */
-static bool was_met(const struct rows *rows, uint32_t i) {
-  return i < rows->met.told && rows->answer[i] == STORE_OLD && rows->ref[i] == STORE_NONE;
-}
-
 /* Answers rows from this one on, as far as there is room; returns the first not answered. */
 static uint32_t put_some(struct worker *w, struct rows *rows, uint32_t at, uint32_t end,
                          uint64_t room) {
   const struct store_kind *kind = w->search->store_kind;
-  if (was_met(rows, at))
+  if (store_was_met(rows, at))
     return at + 1;
   if (room > 0)
     return kind->put(w->store, rows, at, end);

@@ -22,9 +22,10 @@
 struct rows;
 
 /* While rows are put: those of [from, to) that are of stored states are answered, and none of
- * the others is stored yet. Whoever hears of it may take states out of the store, leaves
- * STORE_NONE in ref, and `to` in told: if memory runs out before, those rows must not be put
- * again. */
+ * the others is stored yet; earlier rows of the same call may be, and these may be of their
+ * states. Whoever hears of it may take states out of the store, leaves STORE_NONE in ref of the
+ * rows that are done with, and `to` in told: if memory runs out before, those rows must not be
+ * put again. */
 struct rows_met {
   void (*hear)(void *context, struct rows *, uint32_t from, uint32_t to); /* or NULL */
   void *context;

@@ -222,4 +222,9 @@ static inline uint32_t store_drain(const struct store_kind *kind, struct store_w
 /* The kind that a name, or a name with ":" or "," and more, means; NULL: no such kind. */
 const struct store_kind *store_by_name(const char *name);
 
+/* Whether rows->met is done with this row, though memory ran out for one before it. */
+static inline bool store_was_met(const struct rows *rows, uint32_t i) {
+  return i < rows->met.told && rows->answer[i] == STORE_OLD && rows->ref[i] == STORE_NONE;
+}
+
 #endif

@@ -215,7 +215,9 @@ static uint32_t tree_put(struct store_work *work, struct rows *rows, uint32_t fr
     if (s->removed > s->root.entries + TREE_LEAST_SWEEP)
       sweep_parts(own);
     uint32_t n = to - from < PARTS_BATCH ? to - from : PARTS_BATCH;
-    uint32_t done = put_some(own, rows, from, n);
+    if (from < rows->met.told) /* again, after a sweep: nobody may hear of a row twice */
+      n = 1;
+    uint32_t done = store_was_met(rows, from) ? 1 : put_some(own, rows, from, n);
     from += done;
     if (done < n && !(s->removed > s->root.entries / TREE_WORTH && sweep_parts(own)))
       break;

@@ -33,6 +33,7 @@ test('merge', python, args: [files('por.py'), '--turns', '--cairn', cairn, '--re
   meson.project_source_root() / 'models', meson.project_source_root() / 'tests/models'], env: unfilled, suite: 'soundness', timeout: 300)
 test('dead variables', python, args: [files('por.py'), '--turns', '--cairn', cairn, '--reduce', 'dead',
   meson.project_source_root() / 'models', meson.project_source_root() / 'tests/models'], env: unfilled, suite: 'soundness', timeout: 300)
+test('pseudo-root of random systems', soundness, suite: 'soundness', timeout: 120, args: ['-n', '2000', '-w', '2', '-c', 'pseudo-root'])
 test('por of random systems', soundness, suite: 'soundness', timeout: 120, args: ['-n', '6000', '-c', 'none/por'])
 test('por and edge-lean of random systems', soundness, suite: 'soundness', timeout: 120, args: ['-n', '3000', '-c', 'por+edge-lean'])
 # No grade is tried in a state on the way to the error, and edge-lean leaves something out there.

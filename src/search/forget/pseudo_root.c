@@ -177,9 +177,10 @@ static void answered(struct forget *f, const struct rows *rows, uint32_t from, u
   }
 }
 
+/* A state that an earlier row of these has stored has no counter yet: its events wait. */
 static void met(struct forget *f, struct rows *rows, uint32_t from, uint32_t to) {
   for (uint32_t i = from; i < to; i++)
-    if (rows->answer[i] == STORE_OLD) {
+    if (rows->answer[i] == STORE_OLD && (from == 0 || once_bits(&f->once, rows->ref[i]) != 0)) {
       take_off(f, rows->ref[i], rows->hash[i]);
       rows->ref[i] = STORE_NONE;
     }
