@@ -34,10 +34,10 @@ static void run_pilot(struct pilot *p, const struct ts *ts,
   }
   first.visit = observe;
   first.visitor = p;
-  if (p->states > 0)
+  if (p->states > 0 && (first.limit.states == 0 || p->states < first.limit.states))
     first.limit.states = p->states;
   search_run_once(ts, &first, budget, result);
-  p->cost = (struct search_first){.is_whole = result->limit == SEARCH_NO_LIMIT,
+  p->cost = (struct search_first){.is_whole = first_is_whole(&first, result),
                                   .visited = result->figures.visited,
                                   .events = result->figures.events,
                                   .bytes = observed_bytes(p->observed),

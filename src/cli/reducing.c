@@ -203,7 +203,8 @@ void reducing_choose(struct loaded *l, struct search_options *search,
                      struct rules_case *judged) {
   const bool merges = (l->reductions & IR_MERGE) != 0;
   reducing_choose_kind(search, judged, search->reduce.kind);
-  choose_of_model(l, judged, IR_MERGE, RULES_MERGED);
+  if (!l->how.backward) /* merged steps cannot be undone */
+    choose_of_model(l, judged, IR_MERGE, RULES_MERGED);
   choose_of_model(l, judged, IR_DEAD, 0);
   l->merges_unless_counted = !merges && (l->reductions & IR_MERGE);
   const uint64_t before = rules_all_broken(judged);

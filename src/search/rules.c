@@ -148,7 +148,9 @@ static bool reduces_without_stack(const struct rules_case *c) {
 }
 
 static bool reduces_and_forgets(const struct rules_case *c) {
-  return leaning(c) != NULL && rules_by_path(leaning(c)) && c->search->forget.kind != NULL;
+  const struct forget_kind *forget = c->search->forget.kind;
+  return leaning(c) != NULL && rules_by_path(leaning(c)) && forget != NULL &&
+         !rules_sleeps_in_cache(leaning(c), c->search->reduce.parameter, forget);
 }
 
 static bool reduction_out_of_range(const struct rules_case *c) {

@@ -78,4 +78,12 @@ static inline bool rules_keeps_bits(const struct store_kind *store) {
   return (store->has & STORE_KEEPS_BITS) != 0;
 }
 
+/* A reduction by the path that counts only on what was fired on it, beside forgetting that
+ * leaves the order as it is: the proof goes by visits, and holds (docs/por.md). */
+static inline bool rules_sleeps_in_cache(const struct reduction_kind *kind, uint32_t parameter,
+                                         const struct forget_kind *forget) {
+  return (kind->traits & REDUCTION_BESIDE) && reduction_may_lose(kind, parameter) &&
+         rules_drops(forget) && !rules_by_progress(forget);
+}
+
 #endif

@@ -194,7 +194,7 @@ struct search_forgetting {
 
 struct search_first { /* of a first search, which counted */
   bool is_used;
-  bool is_whole; /* it hit no limit */
+  bool is_whole; /* it saw everything */
   bool is_pilot; /* it observed values instead, */
   bool has_held; /* and no state since had others */
   uint64_t visited, events;

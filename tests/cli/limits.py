@@ -60,6 +60,13 @@ def check_interruption_within_an_event(t):
     assert process.returncode == 3 and out.startswith("inconclusive: "), out
 
 
+def check_a_first_search_leaves_time_for_the_second(t):
+    t.file("m.dve", ENDLESS)
+    for way in ["in-degree", "pseudo-root:pilot"]:
+        first = t.check("--forget", way, "--time", "2", "m.dve", status=3)["first_pass"]
+        assert not first["complete"] and first["seconds"] < 1.9, (way, first)
+
+
 def check_memory_limit(t):
     t.file("m.dve", MIXED)
     answer = t.check("--memory", "40M" if t.is_sanitized() else "20M", "m.dve", status=3)  # a sanitizer takes over 20M itself

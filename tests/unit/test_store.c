@@ -692,6 +692,67 @@ static void stops_at_the_limit(void **state) {
     stop_at_the_limit(kinds[k]);
 }
 
+/* Of each row, how often it was heard of. A stored state goes as soon as it is met. */
+struct hearer {
+  struct run *run;
+  uint8_t times[ROWS];
+};
+
+static void hear_and_remove(void *context, struct rows *rows, uint32_t from, uint32_t to) {
+  struct hearer *h = context;
+  for (uint32_t i = from; i < to; i++) {
+    assert_int_equal(++h->times[i], 1);
+    if (rows->answer[i] == STORE_OLD) {
+      assert_true(h->run->kind->remove(h->run->work, rows->ref[i], rows->hash[i]));
+      rows->ref[i] = STORE_NONE;
+    }
+  }
+  rows->met.told = to;
+}
+
+/* Row i is state n of 65,536 that have few parts: only the table of roots grows with them. */
+static void set_numbered(struct run *r, uint32_t i, uint32_t n) {
+  const uint32_t length = r->shapes.shape.max_bytes;
+  uint8_t *row = rows_at(&r->rows, i);
+  row[0] = (uint8_t)n;
+  row[length - 1] = (uint8_t)(n >> 8);
+  r->rows.batch.edge[i].length = length;
+  r->key[i] = hash_finish(hash_raw(r->hash, row, length));
+}
+
+/* There is memory for a sweep, but not for more roots. So the tree tries again in the midst of
+ * rows that it has told of: batches of new states, and last one of the batch before. */
+static void tree_tells_of_a_row_once(void **state) {
+  (void)state;
+  enum { BATCH = 8, ROOMY = 20000, SPARE = 8192 };
+  struct run r = {0};
+  shapes_bytes(&r.shapes, 14, true);
+  run_open(&r, "tree", 1, 0, 0);
+  r.rows.batch.n = BATCH;
+  struct hearer hearer;
+  uint64_t rest = 0;
+  uint32_t done = BATCH;
+  for (uint32_t n = BATCH; done == BATCH; n += BATCH) {
+    hearer = (struct hearer){.run = &r};
+    assert_true(n < 65536);
+    if (n == ROOMY) {
+      rest = budget_limit(r.budget) - budget_used_all(r.budget) - SPARE;
+      assert_true(budget_claim(r.budget, BUDGET_OTHER, rest));
+    }
+    for (uint32_t i = 0; i < BATCH; i++)
+      set_numbered(&r, i, i + 1 < BATCH ? n + i : n - BATCH);
+    r.rows.met = (struct rows_met){hear_and_remove, &hearer, 0};
+    done = r.kind->put(r.work, &r.rows, 0, BATCH);
+    assert_true(n == BATCH || store_was_met(&r.rows, BATCH - 1));
+  }
+  /* With memory the others are put, and the state that has gone does not come back. */
+  budget_return(r.budget, BUDGET_OTHER, rest);
+  assert_int_equal(r.kind->put(r.work, &r.rows, done, BATCH), BATCH);
+  assert_true(store_was_met(&r.rows, BATCH - 1));
+  assert_null(r.kind->check(r.work));
+  run_close(&r);
+}
+
 /* 1.4 x (packed + 8) bytes per state at every moment: reserved memory only ever
  * jumps when a put asks for some, so looking after each small batch is enough. */
 static void keep_bound(uint32_t bytes, uint64_t most) {
@@ -1179,6 +1240,7 @@ int main(int n, char **word) {
       cmocka_unit_test(survives_failures),
       cmocka_unit_test(opens_or_says_no),
       cmocka_unit_test(stops_at_the_limit),
+      cmocka_unit_test(tree_tells_of_a_row_once),
       cmocka_unit_test(takes_little_memory),
       cmocka_unit_test(goes_on_as_if_never_stopped),
   };

@@ -40,7 +40,13 @@ struct search_options first_options(const struct search_options *options) {
   first.visit = NULL;
   first.parents = false;
   first.growth = NULL;
+  first.limit.seconds /= 2;
   return first;
+}
+
+bool first_is_whole(const struct search_options *options, const struct search_result *result) {
+  return result->limit == SEARCH_NO_LIMIT &&
+         (result->error.kind == SEARCH_NO_ERROR || options->keep_going);
 }
 
 bool first_begin(struct first *first, const struct search_options *options,
@@ -67,10 +73,11 @@ static bool is_cut(const struct search_result *result) {
 void first_done(struct first *first, const struct search_result *result) {
   const struct search_figures *figures = &result->figures;
   double *seconds = &first->second.limit.seconds;
-  first->counters.cost = (struct counters_cost){.visited = figures->visited,
-                                                .events = figures->events,
-                                                .seconds = figures->seconds,
-                                                .is_whole = result->limit == SEARCH_NO_LIMIT};
+  first->counters.cost =
+      (struct counters_cost){.visited = figures->visited,
+                             .events = figures->events,
+                             .seconds = figures->seconds,
+                             .is_whole = first_is_whole(&first->options, result)};
   if (is_cut(result))
     first->second.checkpoint = (struct search_checkpoint_options){0};
   if (*seconds > 0)
