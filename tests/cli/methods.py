@@ -208,7 +208,7 @@ def check_forgetting_refused(t):
             (["--reduce", "por,tnf", "--order", "dfs"], "counts on all events of the states on the path, and por leaves"),
             (["--reduce", "sleep:2,por", "--order", "dfs"], "counts on all events of the states on the path, and por leaves"),
             (["--reduce", "por,sleep:1"], "goes by the stack of a depth-first search"),
-            (["--reduce", "por,sleep:1", "--order", "dfs", "--forget", "cache"], "leave out --forget, or use"),
+            (["--reduce", "por,sleep:1", "--order", "dfs", "--forget", "in-degree"], "leave out --forget, or use"),
             (["--reduce", "por,edge-lean:force"], "--reduce edge-lean never loses a state"),
             (["--reduce", "sleep:1,por:force", "--order", "dfs"], "there can only be :always, :alone, :chosen or :stubborn after por"),
             (["--ltl", "[] <> x < 3", "--reduce", "por,edge-lean"], "leaves out events, and a cycle may need one"),
