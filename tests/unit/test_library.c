@@ -50,8 +50,11 @@ static void test_versions(void **state) {
   cairn_close(NULL);
 }
 
+/* In a folder of its own, for other tests leave trails in the common one. */
 static void test_verdicts(void **state) {
   (void)state;
+  char folder[] = "/tmp/cairn-library-XXXXXX", before[4096];
+  assert_true(getcwd(before, sizeof before) && mkdtemp(folder) && chdir(folder) == 0);
   struct cairn *c = open_text("dve", rising);
   assert_int_equal(cairn_run(c), CAIRN_VERIFIED);
   assert_string_equal(cairn_sentence(c), "verified: no error in 10 states (exact)");
@@ -80,6 +83,7 @@ static void test_verdicts(void **state) {
   assert_non_null(strstr(cairn_report(c), "violated: invariant"));
   assert_int_not_equal(access("m.trail", F_OK), 0);
   cairn_close(c);
+  assert_true(chdir(before) == 0 && rmdir(folder) == 0);
 }
 
 static void count(void *context, const char *name, const char *value) {
