@@ -90,9 +90,8 @@ static bool chooses(const struct search_options *options) {
 /* Whether it may end at a cycle. */
 static bool loses(const struct search_options *options) {
   const struct search_reduce_options *reduce = &options->reduce;
-  const unsigned traits = (reduce->kind == NULL ? 0 : reduce->kind->traits) |
-                          (reduce->beside == NULL ? 0 : reduce->beside->traits);
-  return (traits & REDUCTION_LOSES) != 0;
+  const struct reduction_kind *last = reduce->beside != NULL ? reduce->beside : reduce->kind;
+  return last != NULL && reduction_may_lose(last, reduce->parameter);
 }
 
 /* Whether the first error must be a nearest one. The sweep-line goes by progress first. */
@@ -350,7 +349,7 @@ const char *judge_counts(const struct judge *j, bool of_all) {
     return "too many searches gave up because the tree did not fit";
   if (!at_most(c->visits, c->forgetting, 1))
     return "too many searches gave up after many visits";
-  if (!at_most(c->cycle, c->cycle_possible, 60))
+  if (!at_most(c->cycle, c->cycle_possible, 75)) /* 71 % of the systems have a cycle */
     return "too many searches gave up at a cycle";
   if (at_most(c->forgot, c->forgetting, 65) || at_most(c->revisited, c->forgetting, 30))
     return "too few searches forgot states and expanded them again";

@@ -1,10 +1,12 @@
 # A few seconds here; `make soundness` searches a million systems, and real models.
+# Systems are given by number and not by time, so that each machine tests the same ones.
+tiny = few * few # the sanitizers slow tiny searches most
 cheap = ['-Wl,--wrap=budget_map,--wrap=budget_unmap,--wrap=budget_peak_resident'] # see regions.c
 soundness = executable('soundness', 'combination.c', 'control.c', 'judge.c', 'regions.c', 'resumed.c', 'soundness.c', 'system.c', 'table.c',
   include_directories: include, link_args: cheap, link_with: [search_lib, store_lib, ts_lib, base_lib],
   dependencies: external)
-test('soundness', soundness, suite: 'soundness', timeout: 120, args: ['-s', '3'])
-test('resumed', soundness, suite: 'soundness', timeout: 120, args: ['-r', '-s', '3', '-f', '1000000'])
+test('soundness', soundness, suite: 'soundness', timeout: 120, args: ['-n', (2000 / tiny).to_string()])
+test('resumed', soundness, suite: 'soundness', timeout: 120, args: ['-r', '-n', (2000 / tiny).to_string(), '-f', '1000000'])
 # A counter shared by two states is used up by an event to one of them, then a second one comes to each.
 test('shared counters', soundness, suite: 'soundness', timeout: 120, args: ['-n', '1', '-f', '9911', '-c', 'bfs/full~/in-degree:age/edge-lean<'])
 reductions = executable('reductions', 'control.c', 'plain.c', 'reductions.c', 'system.c', 'table.c',
@@ -15,8 +17,8 @@ cycles = executable('cycles', 'control.c', 'cycles.c', 'resumed.c', 'seeds.c', '
 formulas = executable('formulas', 'control.c', 'formulas.c', 'regions.c', 'seeds.c', 'system.c', 'table.c', '../ltl/naive.c', include_directories: include,
   link_args: cheap,
   link_with: [search_lib, store_lib, lang_lib, ts_lib, base_lib], dependencies: external)
-test('por of formulas', formulas, suite: 'soundness', timeout: 120, args: ['-s', '5'])
-test('accepting cycles', cycles, suite: 'soundness', timeout: 120, args: ['-s', '3'])
+test('por of formulas', formulas, suite: 'soundness', timeout: 120, args: ['-n', (2400 / tiny).to_string()])
+test('accepting cycles', cycles, suite: 'soundness', timeout: 120, args: ['-n', (320 / tiny).to_string()])
 # Memory is refused there between a state and its arcs, while a stem is made shorter.
 test('stems beyond what is known', cycles, suite: 'soundness', timeout: 120, args: ['-n', '300', '-f', '2000000'])
 test('applications', python, args: [files('applications.py'), cairn, meson.project_source_root() / 'models'],
@@ -24,7 +26,7 @@ test('applications', python, args: [files('applications.py'), cairn, meson.proje
 pressure = executable('pressure', 'combination.c', 'pressure.c', '../toy.c', '../unit/search_graph.c',
   include_directories: include, link_with: [search_lib, store_lib, ts_lib, base_lib],
   dependencies: external)
-test('pressure', pressure, suite: 'soundness', timeout: 120, args: ['-s', '3'])
+test('pressure', pressure, suite: 'soundness', timeout: 120, args: ['-n', (400 / tiny).to_string()])
 test('independence', python, args: [files('independence.py'), '--turns', '--cairn', cairn, meson.project_source_root() / 'tests/models'],
   suite: 'soundness', timeout: 240)
 test('por', python, args: [files('por.py'), '--turns', '--cairn', cairn, meson.project_source_root() / 'models', meson.project_source_root() / 'tests/models'],
@@ -38,7 +40,7 @@ test('por of random systems', soundness, suite: 'soundness', timeout: 120, args:
 test('por and edge-lean of random systems', soundness, suite: 'soundness', timeout: 120, args: ['-n', '3000', '-c', 'por+edge-lean'])
 # No grade is tried in a state on the way to the error, and edge-lean leaves something out there.
 test('way back beside por', soundness, suite: 'soundness', timeout: 120, args: ['-n', '1', '-f', '4753', '-c', 'bfs/full/none/por+edge-lean'])
-test('por and sleep sets of random systems', soundness, suite: 'soundness', timeout: 120, args: ['-s', '2', '-c', 'por+sleep'])
+test('por and sleep sets of random systems', soundness, suite: 'soundness', timeout: 120, args: ['-n', (1000 / tiny).to_string(), '-c', 'por+sleep'])
 test('por and edge-lean', python, args: [files('por.py'), '--turns', '--cairn', cairn, '--reduce', 'por,edge-lean',
   meson.project_source_root() / 'models', meson.project_source_root() / 'tests/models'], env: unfilled, suite: 'soundness', timeout: 300)
 test('random arrays', python, args: [files('random_arrays.py'), '--cairn', cairn, '--count', (60 / few).to_string()],
