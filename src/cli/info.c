@@ -425,7 +425,7 @@ static bool print_code(struct facts *f) {
   if (setjmp(at) != 0)
     return loaded_spent(&f->loaded);
   arena_guard(f->loaded.arena, &at);
-  const struct native_options options = {0};
+  const struct native_options options = {.undo = f->undone.undo};
   bool fine = native_emit(f->model, f->actions, f->laid_out, &options, &text);
   arena_guard(f->loaded.arena, NULL);
   if (fine)

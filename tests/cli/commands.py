@@ -267,7 +267,8 @@ def check_what_goes_backward(t):
     info = json.loads(t.run("info", "--backward", "--json", "-", Path(t.source).resolve() / "models/philosophers.pnml").stdout)
     assert info["backward"]["can"] and {a["undone"]["how"] for a in info["actions"]} == {"exactly"}
     assert "backward" not in json.loads(t.run("info", "--json", "-", "m.dve").stdout)
-    t.error("info", "--backward", "--code", "m.dve", says="only the C text is printed")
+    assert "before_0(" in t.run("info", "--backward", "--code", "m.dve").stdout
+    assert "before_0(" not in t.run("info", "--code", "m.dve").stdout
 
 
 def check_graph(t):

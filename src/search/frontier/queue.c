@@ -114,7 +114,10 @@ bool queue_add(struct queue *q, uint64_t ref, const uint8_t *row, uint32_t lengt
   if (q->keeps == QUEUE_STATES) {
     q->write += pack_row(q->pack, row, length, q->write);
   } else {
-    memcpy(q->write, &ref, q->room);
+    if (q->keeps == QUEUE_NAMES) /* lengths that the compiler knows, so that no call is made */
+      memcpy(q->write, &ref, sizeof ref);
+    else
+      memcpy(q->write, &ref, sizeof(uint32_t));
     q->write += q->room;
   }
   q->tail++;
@@ -144,7 +147,6 @@ static void prefetch_node(const struct queue *q) {
 }
 
 void queue_read(struct queue *q, uint8_t *row, struct open *open) {
-  uint64_t ref = 0;
   assert(q->first && (q->first != q->last || q->read < q->write));
   if (q->first != q->last && q->read == q->first->end)
     advance(q);
@@ -153,13 +155,14 @@ void queue_read(struct queue *q, uint8_t *row, struct open *open) {
     q->read += pack_size(q->pack, q->read);
     return;
   }
-  memcpy(&ref, q->read, q->room);
   if (q->keeps == QUEUE_NAMES) {
-    open->name = ref;
-    open->length = q->kind->get(q->store, ref, row);
+    memcpy(&open->name, q->read, sizeof open->name);
+    open->length = q->kind->get(q->store, open->name, row);
   } else {
+    uint32_t node;
+    memcpy(&node, q->read, sizeof node);
     prefetch_node(q);
-    frontier_open_node(q->tree, tdtree_node(ref), row, open);
+    frontier_open_node(q->tree, node, row, open);
   }
   q->read += q->room;
 }

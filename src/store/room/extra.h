@@ -31,17 +31,30 @@ static inline bool extra_make(struct extra *e, uint64_t id) {
   return e->bits == 0 || segments_make(&e->segments, id) != NULL;
 }
 
+/* Counters take one byte or two. A copy whose length is not known here is a call, and what it
+ * wrote is read slowly: that was a tenth of a search with pseudo-root. */
 static inline uint64_t extra_get(const struct extra *e, uint64_t id) {
-  uint64_t bits = 0;
-  if (e->bits > 0)
-    memcpy(&bits, segments_at(&e->segments, id), e->segments.item);
-  return bits;
+  if (e->bits == 0)
+    return 0;
+  const uint8_t *at = segments_at(&e->segments, id);
+  if (e->bits <= 16)
+    return e->bits <= 8 ? at[0] : at[0] | (uint64_t)at[1] << 8;
+  uint64_t bits;
+  memcpy(&bits, at, sizeof bits); /* SEGMENTS_BEHIND */
+  return bits & UINT64_MAX >> (64 - e->bits);
 }
 
 static inline void extra_set(struct extra *e, uint64_t id, uint64_t bits) {
   assert(e->bits == 64 || bits >> e->bits == 0);
-  if (e->bits > 0)
-    memcpy(segments_at(&e->segments, id), &bits, e->segments.item);
+  if (e->bits == 0)
+    return;
+  uint8_t *at = segments_at(&e->segments, id);
+  if (e->bits <= 8)
+    memcpy(at, &bits, 1);
+  else if (e->bits <= 16)
+    memcpy(at, &bits, 2);
+  else
+    memcpy(at, &bits, e->segments.item);
 }
 
 /* Bytes taken from the budget, and those of n states. */

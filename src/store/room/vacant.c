@@ -55,25 +55,27 @@ static uint64_t *word_at(const struct vacant *v, uint32_t level, uint64_t i) {
   return (uint64_t *)(void *)segments_at(v->level[level], i);
 }
 
-bool vacant_has(const struct vacant *v, uint64_t id) {
-  return v->n > 0 && segments_has(&v->marks, id / 64) &&
-         (*word_at(v, 0, id / 64) >> (id % 64) & 1);
-}
-
 static uint8_t *place(const struct vacant *v, uint64_t id) {
   return (uint8_t *)(uintptr_t)vectors_at(v->vectors, id);
 }
 
 bool vacant_make_room(struct vacant *v, uint64_t id) {
-  for (uint32_t i = 0; i < v->levels; i++)
-    if (segments_make(v->level[i], (id /= 64)) == NULL)
+  for (uint32_t i = 0; i < v->levels; i++) {
+    id /= 64;
+    if (!segments_has(v->level[i], id) && segments_make(v->level[i], id) == NULL)
       return false;
+  }
   return true;
 }
 
 static void mark(struct vacant *v, uint64_t id) {
-  for (uint32_t i = 0; i < v->levels; i++, id /= 64)
-    *word_at(v, i, id / 64) |= UINT64_C(1) << (id % 64);
+  for (uint32_t i = 0; i < v->levels; i++, id /= 64) {
+    uint64_t *word = word_at(v, i, id / 64);
+    const bool had_any = *word != 0;
+    *word |= UINT64_C(1) << (id % 64);
+    if (had_any)
+      return;
+  }
   v->top = id + 1 > v->top ? id + 1 : v->top;
 }
 

@@ -37,7 +37,10 @@ static inline uint32_t vacant_room(const struct vacant *v, uint32_t bytes) {
   return v->reuses && !v->vectors->fixed ? (bytes + 15u) & ~15u : bytes;
 }
 
-bool vacant_has(const struct vacant *, uint64_t id);
+static inline bool vacant_has(const struct vacant *v, uint64_t id) {
+  return v->n > 0 && segments_has(&v->marks, id / 64) &&
+         (*(const uint64_t *)(void *)segments_at(&v->marks, id / 64) >> (id % 64) & 1);
+}
 
 /* What the marks take, in bytes. */
 uint64_t vacant_bytes(const struct vacant *);
