@@ -35,29 +35,28 @@ static uint64_t indices(const struct pairs *p, uint32_t number,
 }
 
 /* What goes with each value of slot number `a`, of number `b`. */
-static void fill(struct pairs *p, const struct observed *observed, const uint32_t *n_values,
-                 uint32_t a, uint32_t b) {
+static void fill(struct pairs *p, const struct observed *observed, uint32_t a, uint32_t b) {
   const struct observed_values mine = observed_values(observed, p->slot[a]);
   const struct observed_values other = observed_values(observed, p->slot[b]);
   if (mine.n == 0 || other.n == 0) {
-    for (uint32_t i = 0; i < n_values[a]; i++)
-      pairs_row(p, a, i)[b] = a == b ? UINT64_C(1) << i : bits_lowest(n_values[b]);
+    for (uint32_t i = 0; i < p->n_values[a]; i++)
+      pairs_put(p, pairs_row(p, a, i), b,
+                a == b ? UINT64_C(1) << i : bits_lowest(p->n_values[b]));
     return;
   }
   for (uint32_t i = 0; i < mine.n; i++) {
     const uint32_t index = pairs_index(p, a, mine.at[i]);
     if (index < PAIRS_VALUES)
-      pairs_row(p, a, index)[b] =
-          indices(p, b, &other, observed_with(observed, p->slot[a], i, p->slot[b]));
+      pairs_put(p, pairs_row(p, a, index), b,
+                indices(p, b, &other, observed_with(observed, p->slot[a], i, p->slot[b])));
   }
 }
 
 const struct pairs *pairs_assumed(const struct ir_model *m, const struct ts_shape *shape,
                                   const struct bounds *bounds, const bool *looked) {
-  const uint32_t *n_values;
-  struct pairs *p = pairs_open(m, shape, bounds, looked, &n_values);
+  struct pairs *p = pairs_open(m, shape, bounds, looked);
   for (uint32_t a = 0; p != NULL && a < p->n; a++)
     for (uint32_t b = 0; b < p->n; b++)
-      fill(p, m->assumed, n_values, a, b);
+      fill(p, m->assumed, a, b);
   return p;
 }

@@ -4,8 +4,8 @@
  * another one has a single set. Actions are done on these sets in turn until none grows: their
  * guards cut the sets first. One is done again only if a set that it looked at has grown. What
  * depends on values of two slots together is not seen, so the sets may be too large, never too
- * small. A set that grows too often becomes all of its type; so do all sets that grow once the
- * work has become too much.
+ * small. A set that has grown often is widened, so that a counter takes few rounds; once the
+ * work has become too much, one that grows becomes all of its type.
  *
  * The messages of a channel share one set for each field.
  */
@@ -13,7 +13,7 @@
 
 #include "ir/outcomes.h"
 
-enum { MOST_GROWTH = 400 };
+enum { MOST_GROWTH = 16 };
 #define MOST_SETS (UINT32_C(1) << 20)
 #define MOST_WORK (UINT32_C(4) << 20)
 
@@ -87,14 +87,10 @@ static const struct ir_move *mover_of(const struct ir_action *action, uint32_t p
   return NULL;
 }
 
-/* Where nothing is known of the location of who writes the slot, any of them. */
-static struct values at_any(const struct bounds *b, uint32_t slot) {
-  struct values all = b->set[b->first[slot]];
-  const uint32_t writer = b->writer[slot];
-  for (uint32_t l = 1; writer < BOUNDS_NOBODY && l < b->model->process[writer]->n_locations;
-       l++)
-    values_unite(&all, &b->set[b->first[slot] + l]);
-  return all;
+/* The set of a slot where nothing is known of the location of who writes it: it comes after
+ * those of the locations, and has all that they have. */
+static uint32_t at_any(const struct bounds *b, uint32_t slot) {
+  return b->first[slot + 1] - 1;
 }
 
 static void note_read(struct finding *f, uint32_t set) {
@@ -110,15 +106,9 @@ static struct values now(struct finding *f, uint32_t slot) {
     return f->now[slot];
   const struct ir_move *move =
       b->writer[slot] < BOUNDS_NOBODY ? mover_of(f->action, b->writer[slot]) : NULL;
-  const uint32_t writer = b->writer[slot], first = b->first[slot];
-  if (move != NULL) {
-    note_read(f, first + move->edge->from);
-    return b->set[first + move->edge->from];
-  }
-  const uint32_t n = writer < BOUNDS_NOBODY ? b->model->process[writer]->n_locations : 1;
-  for (uint32_t l = 0; l < n || l == 0; l++)
-    note_read(f, first + l);
-  return at_any(b, slot);
+  const uint32_t set = move != NULL ? b->first[slot] + move->edge->from : at_any(b, slot);
+  note_read(f, set);
+  return b->set[set];
 }
 
 static void set_now(struct finding *f, uint32_t slot, const struct values *values) {
@@ -140,6 +130,8 @@ static struct values entries(const struct ir_variable *v, const struct values *i
 
 static struct values reference(struct finding *f, const struct ir_expr *e) {
   const struct ir_variable *v = e->variable;
+  if (e->kind == IR_VARIABLE && !v->is_const)
+    return now(f, v->first_slot);
   const struct values index = e->kind == IR_ELEMENT ? may_be(f, e->a) : values_one(0);
   if (v->is_const)
     return entries(v, &index);
@@ -238,12 +230,15 @@ static void grow(struct finding *f, uint32_t slot, uint32_t which,
     return;
   f->changed = true;
   f->grew[which] = f->round;
-  if (++b->grown[which] <= MOST_GROWTH && f->work <= MOST_WORK)
-    return;
-  if (is_assumed)
+  const bool is_too_much = ++b->grown[which] > MOST_GROWTH || f->work > MOST_WORK;
+  if (is_too_much && is_assumed)
     values_unite(&b->set[which], &f->assumed[slot]);
-  else
+  else if (f->work > MOST_WORK)
     give_up(b, slot, &b->set[which]);
+  else if (is_too_much)
+    b->set[which] = values_widened(&b->set[which]);
+  if (values_unite(&b->set[at_any(b, slot)], &b->set[which]))
+    f->grew[at_any(b, slot)] = f->round;
 }
 
 static void store(struct finding *f, const struct small_step *step) {
@@ -338,9 +333,14 @@ static void keep_own(struct finding *f, const struct ir_move *move) {
   const struct bounds *b = f->b;
   const uint32_t p = move->process->index;
   for (uint32_t i = 0; i < b->own[p].n; i++) {
-    const uint32_t slot = b->own[p].at[i];
-    const struct values values = now(f, slot);
-    grow(f, slot, b->first[slot] + move->edge->to, &values);
+    const uint32_t slot = b->own[p].at[i], from = b->first[slot] + move->edge->from;
+    const uint32_t to = b->first[slot] + move->edge->to;
+    if (f->stamp[slot] == f->round) {
+      grow(f, slot, to, &f->now[slot]);
+    } else if (from != to) {
+      note_read(f, from);
+      grow(f, slot, to, &b->set[from]);
+    }
   }
 }
 
@@ -387,7 +387,7 @@ static void begin_variable(struct bounds *b, const struct ir_variable *v) {
     const uint32_t at = writer < BOUNDS_NOBODY ? b->model->process[writer]->initial : 0;
     b->set[b->first[slot] + at] =
         values_one(v->initial == NULL || v->is_hidden ? 0 : v->initial[i]);
-    b->ever[slot] = b->set[b->first[slot] + at];
+    b->ever[slot] = b->set[at_any(b, slot)] = b->set[b->first[slot] + at];
     if (writer < BOUNDS_NOBODY)
       *ARENA_PUSH(b->model->arena, &b->own[writer]) = slot;
   }
@@ -409,16 +409,14 @@ static uint32_t number_sets(const struct ir_model *m, uint16_t *writer, uint32_t
                             uint32_t n_slots) {
   uint64_t n = 0;
   for (uint32_t i = 0; i < n_slots; i++) {
-    first[i] = (uint32_t)n;
-    n += writer[i] < BOUNDS_NOBODY ? m->process[writer[i]]->n_locations : 1;
+    n += writer[i] < BOUNDS_NOBODY ? m->process[writer[i]]->n_locations + 1 : 1;
+    first[i + 1] = (uint32_t)n;
   }
-  if (n <= MOST_SETS)
-    return (uint32_t)n;
-  for (uint32_t i = 0; i < n_slots; i++) {
-    first[i] = i;
+  for (uint32_t i = 0; n > MOST_SETS && i < n_slots; i++) {
+    first[i + 1] = i + 1;
     writer[i] = BOUNDS_SHARED;
   }
-  return n_slots;
+  return first[n_slots];
 }
 
 static bool **initial_locations(const struct ir_model *m) {
@@ -482,9 +480,7 @@ const struct bounds *bounds_find(const struct ir_model *m, const struct ir_actio
       do_action(&f, &steps[i], reached);
     }
   } while (f.changed);
-  for (uint32_t i = 0; i < shape->n_slots; i++) {
-    const struct values all = at_any(b, i);
-    values_unite(&b->ever[i], &all);
-  }
+  for (uint32_t i = 0; i < shape->n_slots; i++)
+    values_unite(&b->ever[i], &b->set[at_any(b, i)]);
   return b;
 }

@@ -14,8 +14,6 @@
  */
 #include "ir/pairs.h"
 
-#include "base/bits.h"
-
 #include <string.h>
 
 enum { MOST_BRANCHES = 512, MOST_DEPTH = 24, GUARDS = UINT16_MAX };
@@ -37,71 +35,68 @@ struct search {
   const struct ir_action *action;
   const struct small_steps *steps;
   const struct ts_shape *shape;
-  const uint32_t *n_values; /* by number */
   struct holes row;
-  uint64_t *cur; /* [depth * n + number]: the values that go with all that is known */
+  uint64_t *cur; /* by depth: the set of the values that go with all that is known */
+  const uint64_t *uncommitted;
   uint32_t depth;
   uint32_t branches; /* values that may still be gone through, one by one */
   struct temporary *temporary;
   uint32_t *written, n_written; /* numbers */
   bool *is_written;
   uint64_t work;
-  uint32_t n_rows, round; /* actions done so far */
-  uint32_t *grew;         /* by row of the table: the round in which pairs were added */
-  struct looked *looked;  /* of this action */
+  uint32_t round;        /* actions done so far */
+  uint32_t *grew;        /* by row of the table: the round in which pairs were added */
+  struct looked *looked; /* of this action */
 };
 
-/* The value of that index; there is one. */
-static int32_t value_of_index(const struct pairs *p, uint32_t number, uint32_t index) {
-  uint32_t at = 0;
-  while (p->index[VALUES_BITS * number + at] != index)
-    at++;
-  return (int32_t)at + VALUES_FIRST;
+static uint64_t *current(const struct search *s) {
+  return &s->cur[(uint64_t)s->depth * s->p->words];
 }
 
-static uint64_t *current(const struct search *s) {
-  return &s->cur[(uint64_t)s->depth * s->p->n];
+static uint64_t may_have(const struct search *s, uint32_t number) {
+  return pairs_get(s->p, current(s), number);
 }
 
 /* ---- what an action does to pairs ------------------------------------------------------- */
 
-static void add(struct search *s, uint32_t number, uint32_t index, uint32_t other,
-                uint64_t values) {
-  uint64_t *with = &pairs_row(s->p, number, index)[other];
-  s->work++;
-  if ((*with | values) == *with)
-    return;
-  *with |= values;
-  s->grew[s->p->first[number] + index] = s->round;
+/* The value of that bit goes with all of the set, and they with it. */
+static void add(struct search *s, uint32_t bit, const uint64_t *set) {
+  const uint64_t words = s->p->words;
+  uint64_t *with = &s->p->with[bit * words];
+  s->work += words;
+  for (uint32_t w = 0; w < words; w++) {
+    uint64_t fresh = set[w] & ~with[w];
+    for (with[w] |= fresh; fresh != 0; fresh &= fresh - 1, s->work++) {
+      const uint32_t other = 64 * w + (uint32_t)__builtin_ctzll(fresh);
+      bits_set(&s->p->with[other * words], bit);
+      s->grew[bit] = s->grew[other] = s->round;
+    }
+  }
 }
 
-/* What is left in a slot: all that it ever has, where that is not known. */
+/* What was written to a slot: all that it ever has, where that is not known. */
 static uint64_t left_in(const struct search *s, uint32_t number) {
   const uint32_t slot = s->p->slot[number];
-  if (!s->is_written[number])
-    return current(s)[number];
   if (holes_is(&s->row, slot))
-    return bits_lowest(s->n_values[number]);
+    return bits_lowest(s->p->n_values[number]);
   const uint32_t index = pairs_index(s->p, number, holes_value(&s->row, slot));
   return index == PAIRS_NO_VALUE ? 0 : UINT64_C(1) << index;
 }
 
-static void add_pairs(struct search *s, uint32_t number) {
-  const uint64_t mine = left_in(s, number);
-  for (uint32_t t = 0; t < s->p->n; t++) {
-    const uint64_t other = left_in(s, t);
-    for (uint64_t rest = mine; rest != 0; rest &= rest - 1) {
-      const uint32_t index = (uint32_t)__builtin_ctzll(rest);
-      add(s, number, index, t, t == number ? UINT64_C(1) << index : other);
-    }
-    for (uint64_t rest = t == number ? 0 : other; rest != 0; rest &= rest - 1)
-      add(s, t, (uint32_t)__builtin_ctzll(rest), number, mine);
-  }
-}
-
+/* Nobody needs the set of this depth any more: it becomes that after the action. */
 static void end_of_action(struct search *s) {
+  uint64_t *after = current(s);
   for (uint32_t i = 0; i < s->n_written; i++)
-    add_pairs(s, s->written[i]);
+    pairs_put(s->p, after, s->written[i], left_in(s, s->written[i]));
+  for (uint32_t i = 0; i < s->n_written; i++) {
+    const uint32_t number = s->written[i];
+    const uint64_t mine = may_have(s, number);
+    for (uint64_t rest = mine; rest != 0; rest &= rest - 1) {
+      pairs_put(s->p, after, number, rest & -rest);
+      add(s, s->p->first[number] + (uint32_t)__builtin_ctzll(rest), after);
+    }
+    pairs_put(s->p, after, number, mine);
+  }
 }
 
 /* ---- going through an action ---------------------------------------------------------------
@@ -110,40 +105,37 @@ static void end_of_action(struct search *s) {
 /* Goes on at a step, or with the guards. */
 static void go_on(struct search *s, uint32_t at);
 
-static uint32_t count(uint64_t set) {
-  return (uint32_t)__builtin_popcountll(set);
-}
-
 static bool can_branch(const struct search *s, uint32_t slot) {
   const uint32_t number = slot == TS_NONE ? TS_NONE : s->p->number[slot];
   return number != TS_NONE && !s->is_written[number] &&
-         count(current(s)[number]) <= s->branches && s->depth + 1 < MOST_DEPTH &&
+         bits_count(may_have(s, number)) <= s->branches && s->depth + 1 < MOST_DEPTH &&
          holes_is(&s->row, slot);
 }
 
 /* One more slot is known; false: that value does not go with what was known before. */
 static bool learn(struct search *s, uint32_t number, uint32_t index) {
   const uint64_t *now = current(s), *with = pairs_row(s->p, number, index);
-  uint64_t *next = &s->cur[(uint64_t)(s->depth + 1) * s->p->n];
   s->depth++;
-  s->work += s->p->n;
+  uint64_t *next = current(s), empty = 0;
+  s->work += s->p->words;
   bits_set(s->looked->row, s->p->first[number] + index);
-  for (uint32_t t = 0; t < s->p->n; t++) {
-    next[t] = now[t] & with[t];
-    if (next[t] == 0)
-      return false;
+  for (uint32_t w = 0; w < s->p->words; w++) {
+    const uint64_t lower =
+        s->p->all[w] & ~s->p->last[w]; /* any of a slot carries to its last bit */
+    next[w] = now[w] & with[w];
+    empty |= s->p->last[w] & ~(((next[w] & lower) + lower) | next[w]);
   }
-  return true;
+  return empty == 0;
 }
 
 static void branch(struct search *s, uint32_t slot, uint32_t at) {
   const uint32_t number = s->p->number[slot], mark = s->row.n_changes, n_written = s->n_written;
-  const uint32_t branches = s->branches, n_values = count(current(s)[number]);
+  const uint32_t branches = s->branches, n_values = bits_count(may_have(s, number));
   s->branches = n_values == 0 ? 0 : branches / n_values; /* each value has its part of them */
-  for (uint64_t rest = current(s)[number]; rest != 0; rest &= rest - 1) {
+  for (uint64_t rest = may_have(s, number); rest != 0; rest &= rest - 1) {
     const uint32_t index = (uint32_t)__builtin_ctzll(rest);
     if (learn(s, number, index)) {
-      holes_set(&s->row, slot, value_of_index(s->p, number, index));
+      holes_set(&s->row, slot, s->p->value[s->p->first[number] + index]);
       go_on(s, at);
       holes_take_back(&s->row, mark);
     }
@@ -351,19 +343,19 @@ static void go_on(struct search *s, uint32_t at) {
     end_of_action(s);
 }
 
-/* Nobody may be at a committed location, unless the action begins at one. */
-static void learn_committed(struct search *s) {
-  const struct ir_move *move = s->action->move;
-  if (move->process->location[move->edge->from].flags & IR_COMMITTED)
-    return;
+/* The set of all values but committed locations. */
+static const uint64_t *uncommitted(const struct search *s) {
+  uint64_t *set = ARENA_ARRAY(s->model->arena, s->p->words, uint64_t);
+  memcpy(set, s->p->all, s->p->words * sizeof *set);
   for (uint32_t p = 0; p < s->model->n_processes; p++) {
     const struct ir_process *process = s->model->process[p];
     const uint32_t number =
         process->is_property ? TS_NONE : s->p->number[process->location_slot];
     for (uint32_t l = 0; number != TS_NONE && l < process->n_locations; l++)
       if (process->location[l].flags & IR_COMMITTED)
-        current(s)[number] &= ~(UINT64_C(1) << l);
+        bits_clear(set, s->p->first[number] + l);
   }
+  return set;
 }
 
 /* Who moves lives. */
@@ -371,15 +363,18 @@ static void learn_live(struct search *s) {
   const struct ir_model *m = s->model;
   const uint32_t number = m->live_varies ? s->p->number[m->live_slot] : TS_NONE;
   for (uint32_t i = 0; number != TS_NONE && i < s->action->n_moves; i++)
-    current(s)[number] &= ~bits_lowest(s->action->move[i].number + 1); /* from 0 on */
+    pairs_put(s->p, current(s), number,
+              may_have(s, number) & ~bits_lowest(s->action->move[i].number + 1));
 }
 
 static void do_action(struct search *s) {
   s->depth = 0;
   s->branches = MOST_BRANCHES;
-  for (uint32_t t = 0; t < s->p->n; t++)
-    current(s)[t] = bits_lowest(s->n_values[t]);
-  learn_committed(s);
+  /* Nobody may be at a committed location, unless the action begins at one. */
+  const struct ir_move *first = s->action->move;
+  const bool is_committed = first->process->location[first->edge->from].flags & IR_COMMITTED;
+  memcpy(current(s), is_committed ? s->p->all : s->uncommitted,
+         s->p->words * sizeof *s->p->all);
   learn_live(s);
   const uint32_t mark = s->row.n_changes;
   bool possible = true;
@@ -430,13 +425,13 @@ static void begin(struct search *s, const struct ir_model *m) {
   pairs_read(p, &s->row, now);
   for (uint32_t a = 0; a < p->n; a++)
     for (uint32_t b = 0; b < p->n; b++)
-      pairs_row(p, a, now[a])[b] = UINT64_C(1) << now[b];
+      bits_set(pairs_row(p, a, now[a]), p->first[b] + now[b]);
   memset(s->row.hole, 0xFF, BITS_WORDS(s->shape->n_slots) * sizeof *s->row.hole);
 }
 
 /* Whether the action would do now what it did last. */
 static bool is_done(const struct search *s, const struct looked *looked) {
-  for (uint32_t w = 0; looked->done > 0 && w < BITS_WORDS(s->n_rows); w++)
+  for (uint32_t w = 0; looked->done > 0 && w < s->p->words; w++)
     for (uint64_t rest = looked->row[w]; rest != 0; rest &= rest - 1)
       if (s->grew[64 * w + (uint32_t)__builtin_ctzll(rest)] >= looked->done)
         return false;
@@ -446,7 +441,7 @@ static bool is_done(const struct search *s, const struct looked *looked) {
 /* Until no pair is added; false: it takes too long. */
 static bool find_all(struct search *s, const struct ir_actions *actions,
                      const struct small_steps *steps) {
-  const uint32_t words = BITS_WORDS(s->n_rows);
+  const uint32_t words = s->p->words;
   struct looked *looked = ARENA_ARRAY(s->model->arena, actions->n + (size_t)1, struct looked);
   for (uint32_t i = 0; i < actions->n; i++)
     looked[i].row = ARENA_ARRAY(s->model->arena, words + (size_t)1, uint64_t);
@@ -476,7 +471,7 @@ const struct pairs *pairs_find(const struct ir_model *m, const struct ir_actions
     return pairs_assumed(m, shape, bounds, looked);
   struct arena *arena = m->arena;
   struct search s = {.model = m, .shape = shape};
-  s.p = pairs_open(m, shape, bounds, looked, &s.n_values);
+  s.p = pairs_open(m, shape, bounds, looked);
   if (s.p == NULL)
     return NULL;
   s.row = (struct holes){
@@ -484,11 +479,11 @@ const struct pairs *pairs_find(const struct ir_model *m, const struct ir_actions
       .at = (uint8_t *)ARENA_ARRAY(arena, ts_stride(shape) / 8 + (size_t)1, uint64_t),
       .hole = ARENA_ARRAY(arena, BITS_WORDS(shape->n_slots) + (size_t)1, uint64_t),
       .change = ARENA_ARRAY(arena, HOLES_CHANGES, struct holes_change)};
-  s.cur = ARENA_ARRAY(arena, (uint64_t)MOST_DEPTH * s.p->n, uint64_t);
+  s.cur = ARENA_ARRAY(arena, (uint64_t)MOST_DEPTH * s.p->words, uint64_t);
+  s.uncommitted = uncommitted(&s);
   s.temporary =
       ARENA_ARRAY(arena, small_steps_most_temporaries(steps, actions->n), struct temporary);
-  s.n_rows = s.p->first[s.p->n - 1] + s.n_values[s.p->n - 1];
-  s.grew = ARENA_ARRAY(arena, s.n_rows, uint32_t);
+  s.grew = ARENA_ARRAY(arena, (size_t)64 * s.p->words, uint32_t);
   s.written = ARENA_ARRAY(arena, s.p->n, uint32_t);
   s.is_written = ARENA_ARRAY(arena, s.p->n, bool);
   begin(&s, m);

@@ -19,7 +19,7 @@ static bool goes_with_all(const struct pairs *p, const uint8_t *now, uint32_t nu
     return false;
   const uint64_t *with = pairs_row(p, number, now[number]);
   for (uint32_t t = 0; t < p->n; t++)
-    if (now[t] < PAIRS_VALUES && !(with[t] >> now[t] & 1))
+    if (now[t] < PAIRS_VALUES && !bits_test(with, p->first[t] + now[t]))
       return false;
   return true;
 }
@@ -61,7 +61,7 @@ uint64_t pairs_left(const struct pairs *p, const struct holes *row, uint8_t *now
   read_changes(p, row, now, before);
   for (uint32_t t = 0; t < p->n && left != 0; t++)
     if (now[t] < PAIRS_VALUES)
-      left &= pairs_row(p, t, now[t])[p->number[slot]];
+      left &= pairs_with(p, t, now[t], p->number[slot]);
   forget_changes(p, row, now, before);
   return left;
 }

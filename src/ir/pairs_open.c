@@ -70,7 +70,7 @@ static uint32_t most_values(const struct values *values, uint32_t n_slots) {
 }
 
 static struct pairs *number_slots(struct arena *arena, const struct values *values,
-                                  uint32_t n_slots, const uint32_t **n_values) {
+                                  uint32_t n_slots) {
   const uint32_t most = most_values(values, n_slots);
   if (most == 0)
     return NULL;
@@ -81,6 +81,7 @@ static struct pairs *number_slots(struct arena *arena, const struct values *valu
   uint32_t *slot = ARENA_ARRAY(arena, p->n, uint32_t);
   uint32_t *first = ARENA_ARRAY(arena, p->n, uint32_t);
   uint32_t *count = ARENA_ARRAY(arena, p->n, uint32_t);
+  int32_t *value = ARENA_ARRAY(arena, (size_t)p->n * PAIRS_VALUES, int32_t);
   uint8_t *index = arena_array(arena, p->n, VALUES_BITS);
   memset(index, PAIRS_NO_VALUE, VALUES_BITS * (size_t)p->n);
   for (uint32_t i = 0; i < n_slots; i++) {
@@ -88,23 +89,33 @@ static struct pairs *number_slots(struct arena *arena, const struct values *valu
     if (k == TS_NONE)
       continue;
     slot[k] = i;
+    if (rows % 64 + values_count(&values[i]) > 64)
+      rows += 64 - rows % 64;
     first[k] = rows;
-    for (int64_t v = INT64_MIN; values_next(&values[i], &v);)
-      index[VALUES_BITS * k + (uint32_t)(v - VALUES_FIRST)] = (uint8_t)count[k]++;
+    for (int64_t v = INT64_MIN; values_next(&values[i], &v); count[k]++) {
+      index[VALUES_BITS * k + (uint32_t)(v - VALUES_FIRST)] = (uint8_t)count[k];
+      value[rows + count[k]] = (int32_t)v;
+    }
     rows += count[k];
   }
   p->number = number;
   p->slot = slot;
   p->first = first;
   p->index = index;
-  p->with = ARENA_ARRAY(arena, (uint64_t)rows * p->n, uint64_t);
-  *n_values = count;
+  p->n_values = count;
+  p->value = value;
+  p->words = BITS_WORDS(rows);
+  p->with = ARENA_ARRAY(arena, (uint64_t)rows * p->words, uint64_t);
+  p->all = ARENA_ARRAY(arena, p->words, uint64_t);
+  p->last = ARENA_ARRAY(arena, p->words, uint64_t);
+  for (uint32_t k = 0; k < p->n; k++) {
+    pairs_put(p, p->all, k, bits_lowest(count[k]));
+    bits_set(p->last, first[k] + count[k] - 1);
+  }
   return p;
 }
 
 struct pairs *pairs_open(const struct ir_model *m, const struct ts_shape *shape,
-                         const struct bounds *bounds, const bool *looked,
-                         const uint32_t **n_values) {
-  return number_slots(m->arena, values_of_slots(m, shape, bounds, looked), shape->n_slots,
-                      n_values);
+                         const struct bounds *bounds, const bool *looked) {
+  return number_slots(m->arena, values_of_slots(m, shape, bounds, looked), shape->n_slots);
 }

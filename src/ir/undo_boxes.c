@@ -52,7 +52,7 @@ static bool is_tied_to(const struct walk *w, uint32_t slot, uint32_t other) {
   uint64_t mine = pairs_left(p, &w->row, w->now, slot);
   for (; mine != 0; mine &= mine - 1) {
     const uint64_t *with = pairs_row(p, p->number[slot], (uint32_t)__builtin_ctzll(mine));
-    if ((left & ~with[p->number[other]]) != 0)
+    if ((left & ~pairs_get(p, with, p->number[other])) != 0)
       return true;
   }
   return false;

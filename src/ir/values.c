@@ -101,7 +101,6 @@ static void tighten(struct values *s) {
 }
 
 bool values_unite(struct values *s, const struct values *more) {
-  const struct values before = *s;
   if (values_is_none(more))
     return false;
   if (values_is_none(s)) {
@@ -112,8 +111,8 @@ bool values_unite(struct values *s, const struct values *more) {
   s->low = more->low < s->low ? more->low : s->low;
   s->high = more->high > s->high ? more->high : s->high;
   for (uint32_t i = 0; i < VALUES_WORDS; i++) {
+    grows |= (more->bit[i] & ~s->bit[i]) != 0;
     s->bit[i] |= more->bit[i];
-    grows |= s->bit[i] != before.bit[i];
   }
   return grows;
 }
@@ -131,8 +130,19 @@ struct values values_both(const struct values *a, const struct values *b) {
 }
 
 struct values values_within(const struct values *s, int64_t low, int64_t high) {
+  if (s->low >= low && s->high <= high)
+    return *s;
   const struct values part = values_between(low, high);
   return values_both(s, &part);
+}
+
+struct values values_widened(const struct values *s) {
+  int64_t low = s->low < 0 ? -1 : 0, high = 0;
+  while (low > s->low)
+    low *= 2;
+  while (high < s->high)
+    high = 2 * high + 1;
+  return values_between(low, high);
 }
 
 static struct values values_without(const struct values *s, int32_t v) {

@@ -35,6 +35,9 @@ struct values values_both(const struct values *, const struct values *);
 /* Those from low to high. */
 struct values values_within(const struct values *, int64_t low, int64_t high);
 
+/* All values that take no more bits than the least and the largest of a set, which has some. */
+struct values values_widened(const struct values *);
+
 /* As they are stored in a variable of this type. */
 struct values values_cut(const struct values *, const struct ir_type *);
 int32_t values_cut_one(int32_t, const struct ir_type *);

@@ -42,7 +42,7 @@ static void store_again(struct before *b, const struct small_step *step,
   b->fails |= at->loops != b->loops; /* the next turn would read what this one writes */
   see(b, step, before_cell(b, at).at, true);
   at->is_hole = true;
-  at->is_constant = at->checked = false;
+  at->is_constant = at->is_bounded = at->checked = false;
 }
 
 static void store_slot(struct before *b, const struct small_step *step, uint32_t slot) {
@@ -95,7 +95,8 @@ static void store_element(struct before *b, const struct small_step *step) {
     return;
   }
   /* It may be another element in the next turn, where the row has what this one leaves. */
-  b->fails |= b->loops > 0 && before_is_written(b, v->first_slot);
+  b->fails |= before_is_written(b, v->first_slot) &&
+              b->loops > b->brought[b->e->shape->slot[v->first_slot].variable];
   const struct before from_state = {.e = b->e, .in = {.work = "s"}};
   at = before_change(b, v->first_slot);
   at->array = v;
@@ -136,11 +137,12 @@ static void undo_work_out(struct before *b, const struct small_step *step) {
   }
   const uint32_t bits = ir_type_bits(t->type), own = ir_type_bits(step->type);
   bool certain;
-  if (before_hole_in(b, step->expr, &certain) != NULL &&
-      !before_solve(b, step->expr, t->text, own < bits ? own : bits)) {
-    if (before_invert(b, step->expr, step->type, t))
+  while (!b->over && !b->fails && before_hole_in(b, step->expr, &certain) != NULL) {
+    const uint32_t solved = before_solve(b, step->expr, t->text, own < bits ? own : bits);
+    if (solved == bits || (solved == 0 && before_invert(b, step->expr, step->type, t)))
       return;
-    before_each(b, step->expr);
+    if (solved == 0)
+      before_each_of_one(b, step->expr);
   }
   if (!b->over && !b->fails)
     before_compare(b, step->expr, step->type, t->type, t->text);
@@ -258,17 +260,15 @@ bool before_print(struct before *b, const struct ir_action *action,
   begin_action(b, action, steps);
   if (!is_taken(b))
     return false;
-  emit_line(
-      e,
-      "\nstatic __attribute__((unused)) uint32_t before_%u(const uint8_t *restrict const s) {",
-      number);
+  emit_line(e, "\nstatic uint32_t before_%u(const uint8_t *s) {", number);
   e->depth = 1;
   emit_line(e, "uint8_t row[STRIDE];");
-  emit_line(e, "uint32_t n = 0, turns = 0;");
-  emit_line(e, "(void)row; (void)turns;");
+  emit_line(e, "uint32_t n = 0;");
+  const size_t declarations = e->out->length;
   do {
     print_case(b);
   } while (!b->fails && before_next_case(b));
+  emit_declare(e, declarations, "turns", "  uint32_t turns = 0;\n");
   emit_line(e, "return n;");
   e->depth = 0;
   emit_line(e, "}");
@@ -345,8 +345,7 @@ static void print_process(struct before *b, const struct ir_process *p, bool com
     if (any)
       emit_line(b->e, "  break;");
   }
-  emit_line(b->e, "default:\n    break;\n  }");
-  emit_line(b->e, "if (n >= TS_NONE) return TS_NONE;");
+  emit_line(b->e, "}");
 }
 
 struct before before_open_model(struct emit *e, const struct undo *u) {
@@ -354,8 +353,11 @@ struct before before_open_model(struct emit *e, const struct undo *u) {
   const uint32_t n_pairs = u->pairs == NULL ? 0 : u->pairs->n;
   b.from = arena_alloc(e->arena, ts_stride(e->shape));
   b.space = ARENA_ARRAY(e->arena, e->shape->n_variables + (size_t)1, struct before_space);
+  b.brought = ARENA_ARRAY(e->arena, e->shape->n_variables + (size_t)1, uint32_t);
+  b.possible = ARENA_ARRAY(e->arena, n_pairs + (size_t)1, uint64_t);
   b.table = ARENA_ARRAY(e->arena, (size_t)n_pairs * n_pairs + 1, uint32_t);
   b.temporary = ARENA_ARRAY(e->arena, UNDO_MOST_TEMPORARIES, struct before_temporary);
+  e->helpers |= EMIT_BEFORE;
   emit_escape(&b.in, 0, "(void)", "; continue;");
   return b;
 }
@@ -374,7 +376,7 @@ void emit_before(struct emit *e, struct undo *u) {
   for (uint32_t p = 0; p < m->n_processes; p++)
     if (!m->process[p]->is_property)
       print_process(&b, m->process[p], committed);
-  emit_line(e, "return (uint32_t)n;");
+  emit_line(e, "return n < TS_NONE ? (uint32_t)n : TS_NONE;");
   e->depth = 0;
   emit_line(e, "}");
 }

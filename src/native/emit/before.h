@@ -37,8 +37,9 @@ struct before_slot {
   bool is_hole;
   bool is_constant; /* its value is `value`; else it is in the row */
   int32_t value;
-  uint32_t loops; /* that were open when its value became known */
-  bool checked;   /* against all that is known */
+  uint32_t loops;  /* that were open when its value became known */
+  bool is_bounded; /* it is among what the slot had before the first step, */
+  bool checked;    /* and goes with all that is known */
 };
 
 struct before_temporary {
@@ -59,8 +60,10 @@ struct before {
   const struct small_steps *steps;
   uint8_t *from;              /* a row with the locations that the movers come from */
   struct before_space *space; /* by variable of the shape */
-  uint32_t *table;            /* by two numbers of pairs: 1 + what is known of it; 0: nothing */
-  uint32_t entries, sets;     /* of tables that were printed, and tables of sets */
+  uint32_t *brought;  /* by variable: the loops that were open when it came into the row */
+  uint32_t *table;    /* by two numbers of pairs: 1 + what is known of it; 0: nothing */
+  uint64_t *possible; /* by number of pairs: the values that it has at all; 0: not known yet */
+  uint32_t entries, sets; /* of tables that were printed, and tables of sets */
   struct emit_context in;
   struct {
     struct before_slot *at;
@@ -126,12 +129,17 @@ const struct before_space *before_space(struct before *, uint32_t slot);
 bool before_is_numbered(struct before *, const struct before_slot *);
 /* A set of values, as bits of the numbers in that space. */
 uint64_t before_bits(const struct before_space *, const struct values *);
-/* The number of a value, worked out in C; what is no value has any number below 64. */
+/* The least power of two above all numbers. */
+uint32_t before_size(const struct before_space *);
+/* The number of a value, worked out in C; what is no value has any number below the size. */
 struct before_text before_number(struct before *, uint32_t slot, const char *cell);
 /* The value of that number. */
 struct before_text before_value(struct before *, uint32_t slot, const char *number);
 /* What a changed slot may have had before the first step, or `ever`. */
 struct values before_values(const struct before *, const struct before_slot *, bool ever);
+/* Whether no step before the one in hand stores to the variable: what the hole has is what it
+ * had before the first step. */
+bool before_is_first(const struct before *, const struct before_slot *);
 /* Rejects values of a C variable that are not in the set. */
 void before_need(struct before *, const struct values *, const char *name, const char *unless);
 /* `i3 != 2 && `: the slot is no element that is not known yet. */
@@ -163,7 +171,7 @@ bool before_next_case(struct before *);
 
 /* Rejects what does not go with the rest, once the value of the slot is known. */
 void before_check(struct before *, struct before_slot *);
-/* Cuts the C variable m%u, a set of values of the hole, to those that go with the rest. */
+/* Declares the C variable m%u: the set of the values of the hole that go with the rest. */
 void before_cut(struct before *, const struct before_slot *, uint32_t set);
 /* Whether what one hole has says nothing about the other one. */
 bool before_is_apart(struct before *, const struct before_slot *, const struct before_slot *);
@@ -183,13 +191,16 @@ bool before_invert(struct before *, const struct ir_expr *, const struct ir_type
 /* A hole in an expression; NULL: there is none. *certain: it is this one. */
 struct before_slot *before_hole_in(const struct before *, const struct ir_expr *,
                                    bool *certain);
+/* Goes on with each value of one hole of the expression, of those that have fewest. */
+void before_each_of_one(struct before *, const struct ir_expr *);
 /* Goes on with each value of each hole that it depends on. */
 void before_each(struct before *, const struct ir_expr *);
 /* The hole is known from here on; what follows is inside of one more loop. */
 void before_set(struct before *, struct before_slot *, const char *value);
 void before_open(struct before *);
-/* Whether the hole can be solved for, and that printed: then it is known. */
-bool before_solve(struct before *, const struct ir_expr *, const char *want, uint32_t bits);
+/* Whether the hole can be solved for, and that printed: then it is known. Returns 0 if not, or
+ * how many of the lowest bits of the expression are those of `want` for certain. */
+uint32_t before_solve(struct before *, const struct ir_expr *, const char *want, uint32_t bits);
 /* A value in C, cut to a type. */
 struct before_text before_as(const char *value, const struct ir_type *);
 /* Rejects where it does not hold, within the action. */

@@ -5,6 +5,7 @@
 #include "base/bits.h"
 
 #include <stdio.h>
+#include <string.h>
 
 /* ---- expressions ---------------------------------------------------------------------------
  */
@@ -66,27 +67,43 @@ void before_open(struct before *b) {
   emit_line(b->e, "if (++turns > %u) return TS_NONE;", BEFORE_TURNS);
 }
 
+/* How many bits a set of values of the hole has, in C. */
+static struct before_text count_of(struct before *b, const struct before_slot *at,
+                                   const char *set) {
+  struct before_text text;
+  snprintf(text.at, sizeof text.at,
+           before_space(b, at->slot)->n <= 6 ? "count_few[%s]" : "count(%s)", set);
+  return text;
+}
+
 /* Few values: those of a word of bits, cut to what goes with the rest. */
 static void loop_bits(struct before *b, struct before_slot *at, bool last,
                       const struct values *values) {
   const uint32_t name = b->names++;
-  char number[16];
-  snprintf(number, sizeof number, "x%u", name);
-  emit_line(b->e, "uint64_t m%u = 0x%llxull;", name,
-            (unsigned long long)before_bits(before_space(b, at->slot), values));
+  char below[40];
+  snprintf(below, sizeof below, "(m%u - 1) & ~m%u", name, name);
   if (last)
     before_cut(b, at, name);
+  else
+    emit_line(b->e, "uint64_t m%u = 0x%llxull;", name,
+              (unsigned long long)before_bits(before_space(b, at->slot), values));
   emit_line(b->e, "for (; m%u; m%u &= m%u - 1) {", name, name, name);
   before_open(b);
-  emit_line(b->e, "const uint32_t x%u = lowest(m%u);", name, name);
-  b->e->helpers |= EMIT_LOWEST;
-  before_set(b, at, before_value(b, at->slot, number).at);
+  before_set(b, at, before_value(b, at->slot, count_of(b, at, below).at).at);
   at->checked = last;
+}
+
+/* What a hole may have where the step in hand is. Whoever asks sees to it that it has no other.
+ */
+static struct values bound(const struct before *b, struct before_slot *at) {
+  const bool is_first = before_is_first(b, at);
+  at->is_bounded = is_first && at->array == NULL;
+  return before_values(b, at, !is_first);
 }
 
 /* Goes on with each value of the hole. `last`: it is what it was before the first step. */
 static void loop(struct before *b, struct before_slot *at, bool last) {
-  const struct values values = before_values(b, at, !last);
+  const struct values values = bound(b, at);
   if (values_is_none(&values)) {
     before_reject(b, "1");
     b->over = true;
@@ -113,6 +130,23 @@ static void loop(struct before *b, struct before_slot *at, bool last) {
   before_set(b, at, value);
   if (last)
     before_check(b, at);
+}
+
+static uint64_t n_values(const struct before *b, const struct before_slot *at) {
+  const struct values values = before_values(b, at, !before_is_first(b, at));
+  return values_count(&values);
+}
+
+static struct before_slot *least_hole(const struct before *b, const struct ir_expr *e) {
+  if (e->kind <= IR_CPL || e->kind >= IR_COND)
+    return hole_in(b, e);
+  struct before_slot *left = least_hole(b, e->a), *right = least_hole(b, e->b);
+  return left == NULL || (right != NULL && n_values(b, right) < n_values(b, left)) ? right
+                                                                                   : left;
+}
+
+void before_each_of_one(struct before *b, const struct ir_expr *e) {
+  loop(b, least_hole(b, e), false);
 }
 
 void before_each(struct before *b, const struct ir_expr *e) {
@@ -143,6 +177,14 @@ static struct before_slot *solvable(const struct before *b, const struct ir_expr
   return solvable(b, left ? e->a : e->b, bits);
 }
 
+/* The value of an expression in C: a constant as it is, else the name of a variable. */
+static void operand(struct before *b, const struct ir_expr *e, char text[32]) {
+  if (e->kind == IR_CONST && e->value >= 0)
+    snprintf(text, 32, "%d", (int)e->value);
+  else
+    emit_spill_operand(b->e, &b->in, e, text, 32);
+}
+
 /* The value of the hole, in `want`, as 32 bits. */
 static void unwind(struct before *b, const struct ir_expr *e, char want[32]) {
   char other[32];
@@ -157,7 +199,7 @@ static void unwind(struct before *b, const struct ir_expr *e, char want[32]) {
     return;
   }
   const bool left = hole_in(b, e->a) != NULL;
-  emit_spill_operand(b->e, &b->in, left ? e->b : e->a, other, sizeof other);
+  operand(b, left ? e->b : e->a, other);
   if (e->kind == IR_SUB && !left)
     emit_line(b->e, "const int32_t w%u = (int32_t)((uint32_t)%s - (uint32_t)%s);", name, other,
               want);
@@ -187,29 +229,34 @@ struct before_text before_as(const char *value, const struct ir_type *type) {
   return text;
 }
 
-bool before_solve(struct before *b, const struct ir_expr *e, const char *want, uint32_t bits) {
+uint32_t before_solve(struct before *b, const struct ir_expr *e, const char *want,
+                      uint32_t bits) {
   struct before_slot *at = solvable(b, e, bits);
   char value[32];
   if (at == NULL)
-    return false;
+    return 0;
   const struct ir_expr *leaf = e;
   while (leaf->kind != IR_VARIABLE && leaf->kind != IR_ELEMENT)
     leaf = hole_in(b, leaf->a) != NULL ? leaf->a : leaf->b;
   snprintf(value, sizeof value, "%s", want);
   unwind(b, e, value);
-  const uint32_t name = b->names++;
-  emit_line(b->e, "const int32_t w%u = %s;", name, before_as(value, leaf->variable->type).at);
-  snprintf(value, sizeof value, "w%u", name);
-  const struct values values = before_values(b, at, true);
-  before_need(b, &values, value, "");
-  if (!b->over)
-    before_set(b, at, value);
-  return true;
+  const struct ir_type *type = leaf->variable->type;
+  const struct values values = bound(b, at);
+  before_set(b, at, before_as(value, type).at);
+  const struct values all = values_of_type(type);
+  if (memcmp(&values, &all, sizeof all) != 0)
+    before_need(b, &values, before_cell(b, at).at, "");
+  return ir_type_bits(type);
 }
 
 void before_compare(struct before *b, const struct ir_expr *e, const struct ir_type *first,
                     const struct ir_type *second, const char *want) {
   char value[32];
+  if (e->kind == IR_CONST) {
+    before_reject(b, "%s != %d", want,
+                  (int)values_cut_one(values_cut_one(e->value, first), second));
+    return;
+  }
   emit_spill_operand(b->e, &b->in, e, value, sizeof value);
   const struct before_text once = before_as(value, first);
   before_reject(b, "%s != %s", before_as(once.at, second).at, want);
@@ -236,8 +283,8 @@ static bool solve_part(struct before *b, const struct ir_expr *e) {
   if (solvable(b, left ? e->a : e->b, 32) == NULL)
     return false;
   char want[32];
-  emit_spill_operand(b->e, &b->in, left ? e->b : e->a, want, sizeof want);
-  return before_solve(b, left ? e->a : e->b, want, 32);
+  operand(b, left ? e->b : e->a, want);
+  return before_solve(b, left ? e->a : e->b, want, 32) > 0;
 }
 
 void before_ask(struct before *b, const struct ir_expr *e) {
@@ -313,23 +360,40 @@ static struct before_slot *next_hole(struct before *b, bool apart) {
   return NULL;
 }
 
-/* Multiplies by how many values the hole may have. */
-static void multiply(struct before *b, struct before_slot *at) {
-  const struct values values = before_values(b, at, false);
+/* How many values the hole may have, in C; *most is multiplied by how many that are at most. */
+static struct before_text factor(struct before *b, struct before_slot *at, uint64_t *most) {
+  const uint64_t n = n_values(b, at) > UINT16_MAX ? UINT16_MAX + 1 : n_values(b, at);
+  struct before_text text;
+  snprintf(text.at, sizeof text.at, "%u", (unsigned)n);
+  *most *= n;
   if (before_is_numbered(b, at)) {
-    const uint32_t name = b->names++;
-    emit_line(b->e, "uint64_t m%u = 0x%llxull;", name,
-              (unsigned long long)before_bits(before_space(b, at->slot), &values));
-    before_cut(b, at, name);
-    emit_line(b->e, "ways *= count(m%u);", name);
-    b->e->helpers |= EMIT_COUNT;
-  } else {
-    const uint64_t n = values_count(&values);
-    const uint64_t many = (uint64_t)UINT16_MAX + 1; /* is too many */
-    emit_line(b->e, "ways *= %lluu;", (unsigned long long)(n > many ? many : n));
+    char set[16];
+    snprintf(set, sizeof set, "m%u", b->names);
+    before_cut(b, at, b->names++);
+    text = count_of(b, at, set);
   }
-  emit_line(b->e, "if (ways - 1 >= %u) { if (ways) return TS_NONE; continue; }", UINT16_MAX);
   at->is_hole = false;
+  return text;
+}
+
+/* Adds the product over the holes that are left. */
+static void multiply(struct before *b) {
+  struct before_text ways;
+  uint64_t most = b->times;
+  snprintf(ways.at, sizeof ways.at, "%u", (unsigned)most);
+  for (struct before_slot *at; !b->fails && (at = next_hole(b, true)) != NULL;) {
+    const struct before_text more = factor(b, at, &most);
+    if (most <= UINT16_MAX && next_hole(b, true) == NULL) {
+      emit_line(b->e, "n += %s * %s;", more.at, ways.at);
+      return;
+    }
+    emit_line(b->e, "uint32_t ways%u = %s * (uint32_t)%s;", b->names, more.at, ways.at);
+    snprintf(ways.at, sizeof ways.at, "ways%u", b->names++);
+    if (most > UINT16_MAX)
+      emit_line(b->e, "if (%s > %u) return TS_NONE;", ways.at, UINT16_MAX);
+    most = most > UINT16_MAX ? UINT16_MAX : most;
+  }
+  emit_line(b->e, "n += %s;", ways.at);
 }
 
 void before_begin(struct before *b) {
@@ -346,16 +410,8 @@ void before_begin(struct before *b) {
     loop(b, at, true);
   if (b->over || b->fails)
     return;
-  if (b->times >= UINT16_MAX) {
+  if (b->times >= UINT16_MAX)
     emit_line(b->e, "return TS_NONE;");
-    return;
-  }
-  if (next_hole(b, true) == NULL) {
-    emit_line(b->e, "n += %u;", (unsigned)b->times);
-    return;
-  }
-  emit_line(b->e, "uint64_t ways = %u;", (unsigned)b->times);
-  while (!b->fails && (at = next_hole(b, true)) != NULL)
-    multiply(b, at);
-  emit_line(b->e, "n += (uint32_t)ways;");
+  else
+    multiply(b);
 }

@@ -45,17 +45,20 @@ struct inverse {
 static struct inverse invert(const struct values *values, const struct ir_expr *e,
                              const struct ir_type *first, const struct ir_type *second) {
   struct inverse found = {{0}, {0}};
+  int32_t from[MOST];
+  uint8_t result[MOST];
   uint32_t n = 0;
-  for (uint32_t i = 0; i < RESULTS; i++) {
-    found.start[i] = n;
-    for (int64_t v = INT64_MIN; values_next(values, &v);) {
-      const int32_t x = (int32_t)v;
-      const struct ir_value value = value_of(e, leaf, &x);
-      if (value.known && (uint8_t)values_cut_one(values_cut_one(value.at, first), second) == i)
-        found.list[n++] = x;
-    }
+  for (int64_t v = INT64_MIN; values_next(values, &v);) {
+    from[n] = (int32_t)v;
+    const struct ir_value value = value_of(e, leaf, &from[n]);
+    result[n] = (uint8_t)values_cut_one(values_cut_one(value.at, first), second);
+    found.start[result[n]] += value.known;
+    n += value.known;
   }
-  found.start[RESULTS] = n;
+  for (uint32_t i = 1; i <= RESULTS; i++) /* where those of each result end */
+    found.start[i] += found.start[i - 1];
+  while (n-- > 0)
+    found.list[--found.start[result[n]]] = from[n];
   return found;
 }
 

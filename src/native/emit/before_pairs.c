@@ -22,7 +22,9 @@ static uint64_t with(struct before *b, uint32_t number, int32_t value, uint32_t 
     b->fails = true;
   if (index >= PAIRS_VALUES)
     return 0;
-  const uint64_t row = pairs_row(p, number, index)[other];
+  const uint64_t row = pairs_with(p, number, index, other);
+  if (s->n == p->n_values[other]) /* both number the same values */
+    return row;
   for (uint32_t i = 0; i < s->n; i++) {
     const uint32_t at = pairs_index(p, other, s->value[i]);
     bits |= at < PAIRS_VALUES ? (row >> at & 1) << i : 0;
@@ -33,23 +35,17 @@ static uint64_t with(struct before *b, uint32_t number, int32_t value, uint32_t 
 /* Those that the slot has at all. */
 static uint64_t possible(struct before *b, uint32_t number) {
   const struct before_space *s = before_space(b, b->u->pairs->slot[number]);
-  uint64_t bits = 0;
-  for (uint32_t i = 0; i < s->n; i++)
-    bits |= with(b, number, s->value[i], number);
-  return bits;
-}
-
-static uint32_t size_of(const struct before_space *s) {
-  uint32_t size = 1;
-  while (size < s->n)
-    size *= 2;
-  return size;
+  b->fails |= s->state != BEFORE_NUMBERED;
+  if (b->possible[number] == 0)
+    for (uint32_t i = 0; i < s->n; i++)
+      b->possible[number] |= with(b, number, s->value[i], number);
+  return b->possible[number];
 }
 
 static void print_table(struct before *b, uint32_t of, uint32_t by) {
   const struct before_space *s = before_space(b, b->u->pairs->slot[by]);
   struct text *out = &b->e->tables;
-  const uint32_t size = size_of(s);
+  const uint32_t size = before_size(s);
   b->entries += size;
   b->fails |= b->entries > BEFORE_TABLES;
   text_printf(out, "static const uint64_t with_%u_%u[%u] = {", of, by, size);
@@ -78,8 +74,7 @@ static struct before_text look_up(struct before *b, uint32_t of, uint32_t by) {
   const uint32_t slot = b->u->pairs->slot[by];
   const struct before_text number = before_number(b, slot, before_cell_of(b, slot).at);
   struct before_text text;
-  snprintf(text.at, sizeof text.at, "with_%u_%u[%.56s & %u]", of, by, number.at,
-           size_of(before_space(b, slot)) - 1);
+  snprintf(text.at, sizeof text.at, "with_%u_%u[%.72s]", of, by, number.at);
   return text;
 }
 
@@ -123,7 +118,7 @@ static bool may_be_changed(const struct before *b, uint32_t slot) {
 static bool is_possible(const struct before *b, uint32_t number, int32_t value) {
   const uint32_t index = pairs_index(b->u->pairs, number, value);
   return index < PAIRS_VALUES &&
-         (pairs_row(b->u->pairs, number, index)[number] >> index & 1) != 0;
+         (pairs_with(b->u->pairs, number, index, number) >> index & 1) != 0;
 }
 
 static void check_constant(struct before *b, const struct before_slot *at, uint32_t k) {
@@ -154,20 +149,33 @@ static void check_constant(struct before *b, const struct before_slot *at, uint3
   }
 }
 
-static void check_worked_out(struct before *b, const struct before_slot *at, uint32_t slot) {
+/* Prints the set of those of `left` that go with all that is known, as one expression. */
+static void print_allowed(struct before *b, const struct before_slot *at, uint32_t slot,
+                          uint64_t left) {
   const struct pairs *p = b->u->pairs;
-  const uint32_t k = p->number[slot];
-  const struct before_text mine = before_number(b, slot, before_cell(b, at).at);
-  const uint64_t bounds =
-      before_bits(before_space(b, slot), bounds_at(b->u->bounds, slot, b->from));
-  if ((bounds & ~possible(b, k)) != 0)
-    before_reject(b, "!(0x%llxull >> %s & 1)", (unsigned long long)possible(b, k), mine.at);
-  for (uint32_t t = 0; t < p->n; t++) {
+  const uint32_t k = p == NULL ? TS_NONE : p->number[slot];
+  struct text *out = &b->e->expr;
+  for (uint32_t t = 0; k != TS_NONE && t < p->n; t++) {
     const struct before_slot *entry;
-    if (is_known(b, t, slot, &entry) && says(b, k, t))
-      before_reject(b, "%s!(%s >> %s & 1)", before_unless(b, p->slot[t], at).at,
-                    look_up(b, k, t).at, mine.at);
+    if (!is_known(b, t, slot, &entry) || !says(b, k, t))
+      continue;
+    const struct before_text condition = before_unless(b, p->slot[t], at);
+    if (condition.at[0] != 0)
+      text_printf(out, "(%s1 ? %s : ~0ull) & ", condition.at, look_up(b, k, t).at);
+    else if (entry != NULL && entry->is_constant)
+      left &= with(b, t, entry->value, k);
+    else
+      text_printf(out, "%s & ", look_up(b, k, t).at);
   }
+  text_printf(out, "0x%llxull",
+              (unsigned long long)(k == TS_NONE ? left : left & possible(b, k)));
+}
+
+static void check_worked_out(struct before *b, const struct before_slot *at, uint32_t slot) {
+  const size_t from = b->e->expr.length;
+  print_allowed(b, at, slot, UINT64_MAX);
+  text_printf(&b->e->expr, ") >> %s", before_number(b, slot, before_cell(b, at).at).at);
+  emit_statement(b->e, "if (!((", from, " & 1)) continue;");
 }
 
 static void check_slot(struct before *b, const struct before_slot *at, uint32_t slot) {
@@ -185,7 +193,7 @@ static void check_slot(struct before *b, const struct before_slot *at, uint32_t 
       check_constant(b, at, p->number[slot]);
     return;
   }
-  if (!is_counted)
+  if (!is_counted && !at->is_bounded)
     before_need(b, values, before_cell(b, at).at, "");
   if (is_paired)
     check_worked_out(b, at, slot);
@@ -215,27 +223,11 @@ void before_check(struct before *b, struct before_slot *at) {
 
 static void cut_slot(struct before *b, const struct before_slot *at, uint32_t slot,
                      uint32_t set) {
-  const struct pairs *p = b->u->pairs;
-  uint64_t left = before_bits(before_space(b, slot), bounds_at(b->u->bounds, slot, b->from));
-  if (p == NULL || p->number[slot] == TS_NONE) {
-    emit_line(b->e, "m%u &= 0x%llxull;", set, (unsigned long long)left);
-    return;
-  }
-  const uint32_t k = p->number[slot];
-  left &= possible(b, k);
-  for (uint32_t t = 0; t < p->n; t++) {
-    const struct before_slot *entry;
-    if (!is_known(b, t, slot, &entry) || !says(b, k, t))
-      continue;
-    const struct before_text condition = before_unless(b, p->slot[t], at);
-    if (entry != NULL && entry->is_constant && condition.at[0] == 0)
-      left &= with(b, t, entry->value, k);
-    else if (condition.at[0] != 0)
-      emit_line(b->e, "if (%s1) m%u &= %s;", condition.at, set, look_up(b, k, t).at);
-    else
-      emit_line(b->e, "m%u &= %s;", set, look_up(b, k, t).at);
-  }
-  emit_line(b->e, "m%u &= 0x%llxull;", set, (unsigned long long)left);
+  const size_t from = b->e->expr.length;
+  text_printf(&b->e->expr, "m%u = ", set);
+  print_allowed(b, at, slot,
+                before_bits(before_space(b, slot), bounds_at(b->u->bounds, slot, b->from)));
+  emit_statement(b->e, at->array == NULL ? "uint64_t " : "", from, ";");
 }
 
 void before_cut(struct before *b, const struct before_slot *at, uint32_t set) {
@@ -243,6 +235,7 @@ void before_cut(struct before *b, const struct before_slot *at, uint32_t set) {
     cut_slot(b, at, at->slot, set);
     return;
   }
+  emit_line(b->e, "uint64_t m%u = 0;", set);
   emit_line(b->e, "switch (i%u) {", at->index);
   for (uint32_t i = 0; i < at->array->length; i++) {
     emit_line(b->e, "case %u:", i);

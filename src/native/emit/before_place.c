@@ -55,7 +55,10 @@ bool before_is_written(const struct before *b, uint32_t slot) {
 }
 
 void before_bring(struct before *b, const struct ir_variable *v) {
-  if (!before_is_written(b, v->first_slot) && v->length > 1)
+  if (before_is_written(b, v->first_slot))
+    return;
+  b->brought[b->e->shape->slot[v->first_slot].variable] = b->loops;
+  if (v->length > 1)
     emit_line(b->e, "memcpy(row + %u, s + %u, %u);", v->offset, v->offset,
               v->length * ir_type_bytes(v->type));
   emit_mark_written(b->e, v->first_slot);
@@ -153,10 +156,8 @@ bool before_is_numbered(struct before *b, const struct before_slot *at) {
 
 static void print_numbers(struct emit *e, const struct before_space *s, uint32_t variable) {
   text_printf(&e->tables, "static const uint8_t number_%u[%u] = {", variable, SPAN);
-  for (uint32_t i = 0, k = 0; i < SPAN; i++) {
-    const bool is_value = k < s->n && s->value[k] - s->value[0] == (int32_t)i;
-    text_printf(&e->tables, "%u,", is_value ? k++ : 0);
-  }
+  for (uint32_t i = 0; i < s->n; i++)
+    text_printf(&e->tables, "[%u] = %u,", (unsigned)s->value[i] % SPAN, i);
   text_puts(&e->tables, "};\n");
 }
 
@@ -167,22 +168,28 @@ static void print_values(struct emit *e, const struct before_space *s, uint32_t 
   text_puts(&e->tables, "};\n");
 }
 
+uint32_t before_size(const struct before_space *s) {
+  uint32_t size = 1;
+  while (size < s->n)
+    size *= 2;
+  return size;
+}
+
 struct before_text before_number(struct before *b, uint32_t slot, const char *cell_text) {
   const uint32_t variable = b->e->shape->slot[slot].variable;
   struct before_space *s = &b->space[variable];
   struct before_text text;
   before_space(b, slot);
   if (s->dense && s->value[0] == 0) {
-    snprintf(text.at, sizeof text.at, "(%s & 63)", cell_text);
+    snprintf(text.at, sizeof text.at, "(%s & %u)", cell_text, before_size(s) - 1);
   } else if (s->dense) {
-    snprintf(text.at, sizeof text.at, "(((uint32_t)%s - %uu) & 63)", cell_text,
-             (unsigned)s->value[0]);
+    snprintf(text.at, sizeof text.at, "(((uint32_t)%s - %uu) & %u)", cell_text,
+             (unsigned)s->value[0], before_size(s) - 1);
   } else {
     if (!s->has_numbers)
       print_numbers(b->e, s, variable);
     s->has_numbers = true;
-    snprintf(text.at, sizeof text.at, "number_%u[((uint32_t)%s - %uu) & %u]", variable,
-             cell_text, (unsigned)s->value[0], SPAN - 1);
+    snprintf(text.at, sizeof text.at, "number_%u[%s & %u]", variable, cell_text, SPAN - 1);
   }
   return text;
 }
@@ -214,6 +221,16 @@ struct values before_values(const struct before *b, const struct before_slot *at
   return all;
 }
 
+bool before_is_first(const struct before *b, const struct before_slot *at) {
+  for (uint32_t k = 0; k < b->step; k++) {
+    const struct small_step *s = &b->steps->at[k];
+    if (s->kind == SMALL_STORE &&
+        at->slot - s->expr->variable->first_slot < s->expr->variable->length)
+      return false;
+  }
+  return true;
+}
+
 /* The word of bits of up to 64 values from `low` on. */
 static uint64_t window(const struct values *values, int32_t low) {
   uint64_t bits = 0;
@@ -229,9 +246,11 @@ void before_need(struct before *b, const struct values *values, const char *name
     b->over |= unless[0] == 0;
     return;
   }
-  before_reject(b, "%s(%s < %d || %s > %d)", unless, name, (int)values->low, name,
-                (int)values->high);
   const uint64_t width = (uint64_t)((int64_t)values->high - values->low);
+  if (width == 0)
+    before_reject(b, "%s%s != %d", unless, name, (int)values->low);
+  else
+    before_reject(b, "%s%s - %uu > %uu", unless, name, (unsigned)values->low, (unsigned)width);
   if (values_count(values) == width + 1)
     return;
   if (width < 64) {

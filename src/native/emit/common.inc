@@ -45,21 +45,18 @@ static NOINLINE void copy_row(uint8_t *to, const uint8_t *from) {
   memcpy(to + i, from + i, STRIDE % 64);
 }
 #endif
-//@ LOWEST
+//@ BEFORE
 
-static uint32_t lowest(uint64_t set) {
-#ifdef __TINYC__
-  uint32_t at = 0;
-  if (!(set & 0xFFFFFFFFu)) at += 32;
-  if (!(set >> at & 0xFFFF)) at += 16;
-  if (!(set >> at & 0xFF)) at += 8;
-  while (!(set >> at & 1)) at++;
-  return at;
-#else
-  return (uint32_t)__builtin_ctzll(set);
+#ifndef __TINYC__ /* that part of an action is never undone shows only once it is printed */
+#pragma GCC diagnostic ignored "-Wunused-function"
+#pragma GCC diagnostic ignored "-Wunused-variable"
+#pragma GCC diagnostic ignored "-Wunused-but-set-variable"
 #endif
-}
-//@ COUNT
+
+/* How many bits a set of up to six has, and any set; tcc has no instruction for it. */
+static const uint8_t count_few[] =
+    "\0\1\1\2\1\2\2\3\1\2\2\3\2\3\3\4\1\2\2\3\2\3\3\4\2\3\3\4\3\4\4\5"
+    "\1\2\2\3\2\3\3\4\2\3\3\4\3\4\4\5\2\3\3\4\3\4\4\5\3\4\4\5\4\5\5\6";
 
 static uint32_t count(uint64_t set) {
   set -= set >> 1 & 0x5555555555555555ull;

@@ -61,8 +61,7 @@ enum emit_helper {
   EMIT_CHANNEL_KIND = 1 << 19,
   EMIT_PIECES = 1 << 20, /* C text of the model */
   EMIT_ZEROES = 1 << 21, /* senders of handshakes have dead variables */
-  EMIT_LOWEST = 1 << 22, /* of a set of bits: the lowest, */
-  EMIT_COUNT = 1 << 23   /* and how many */
+  EMIT_BEFORE = 1 << 22  /* it goes backward */
 };
 
 /* Where in the generated text something is printed. Handed down by value of its parts: whoever

@@ -28,6 +28,10 @@
 
 #include "search/frontier/frontier.h"
 
+/* Where so many states in turn that one action has found had no number that fits, only one in
+ * SELDOM is asked about. Actions share the entries of a table by their numbers. */
+enum { PATIENCE = 64, SELDOM = 64, ACTIONS = 1024 };
+
 struct forget {
   struct once once;
   struct shortage shortage;
@@ -37,13 +41,11 @@ struct forget {
   uint32_t shift;    /* of the node, above the counter */
   bool counted;      /* the order wants to know counters of open states */
   uint64_t n_full;   /* states of full counters */
-  uint32_t in_vain;  /* states asked about one after the other without a number that fits */
-  uint32_t unasked;  /* new states that are not to be asked about */
+  uint8_t in_vain[ACTIONS]; /* such states; above PATIENCE: and those not asked about since */
 };
 
 enum { CLOSED = SHORTAGE_CLOSED, ONE = 1 << SHORTAGE_SHIFT, NODE_BITS = 32 };
 enum { USUAL_COUNTER = 7, LARGEST_COUNTER = 16 }; /* bits */
-enum { PATIENCE = 256 }; /* states asked about in vain; then one of so many is asked about */
 
 /* One that is full must not be reached by counting; being initial counts, too. */
 static uint32_t counter_bits(const struct ts_shape *shape) {
@@ -113,20 +115,16 @@ static void tell(const struct forget *f, uint64_t node, uint64_t counter) {
   config->order->counted(*config->frontier, tdtree_node(node), (uint32_t)counter);
 }
 
-/* How many events lead to a new state, row i; TS_NONE: that is not known. Of some models it can
- * be told of no state, and each that is asked about may take as long as many are searched in;
- * so they are asked about seldom then, until one has an answer. */
+/* How many events lead to a new state, row i; TS_NONE: that is not known. Numbers that are too
+ * large take longest to count, and mostly come of the action that found the state. */
 static uint64_t ask(struct forget *f, const struct rows *rows, uint32_t i) {
   const struct ts_code *code = ts_code(f->ts);
-  if (code->n_predecessors == NULL)
+  const struct ts_edge *edge = &rows->batch.edge[i];
+  uint8_t *in_vain = &f->in_vain[edge->event.action % ACTIONS];
+  if (code->n_predecessors == NULL || (*in_vain >= PATIENCE && ++*in_vain < PATIENCE + SELDOM))
     return TS_NONE;
-  if (f->unasked > 0) {
-    f->unasked--;
-    return TS_NONE;
-  }
-  uint64_t n = code->n_predecessors(f->ts, rows_at(rows, i), rows->batch.edge[i].length);
-  f->in_vain = n <= f->full ? 0 : f->in_vain < PATIENCE ? f->in_vain + 1 : PATIENCE;
-  f->unasked = f->in_vain < PATIENCE ? 0 : PATIENCE - 1;
+  const uint64_t n = code->n_predecessors(f->ts, rows_at(rows, i), edge->length);
+  *in_vain = n <= f->full ? 0 : *in_vain < PATIENCE ? (uint8_t)(*in_vain + 1) : PATIENCE;
   return n;
 }
 
@@ -217,8 +215,7 @@ static uint32_t bits(const struct ts_shape *shape, const struct search_options *
 
 static bool pass(struct forget *f, struct sink *sink) {
   sink_pass(sink, &f->n_full, sizeof f->n_full);
-  sink_pass(sink, &f->in_vain, sizeof f->in_vain);
-  sink_pass(sink, &f->unasked, sizeof f->unasked);
+  sink_pass(sink, f->in_vain, sizeof f->in_vain);
   return shortage_pass(&f->shortage, sink);
 }
 
