@@ -53,6 +53,7 @@ static const char *read_store(struct loaded *l, const struct options *o,
   if (why != NULL)
     return why;
   l->how.backward |= (search->store.rebuild.variants & STORE_BACKWARD) != 0;
+  l->how.lists |= (search->store.rebuild.variants & STORE_BACKWARD) != 0;
   /* Without a budget given, most of the machine is no good size for a table. */
   if (search->store.kind->sized && search->store.size == 0 && !o->value[OPTION_MEMORY].given)
     search->store.size = few < limit / 4 ? few : limit / 4;
@@ -167,8 +168,11 @@ static const char *read_forget(struct methods *m, struct loaded *l, const char *
   if (search->forget.kind == NULL)
     return no_such(l, OPTION_FORGET, text);
   l->how.backward |= (search->forget.kind->traits & FORGET_BACKWARD) != 0;
-  if (search->forget.kind->traits & FORGET_ONCE)
-    return read_forget_once(m, l, text, rest, search);
+  if (search->forget.kind->traits & FORGET_ONCE) {
+    why = read_forget_once(m, l, text, rest, search);
+    l->how.lists |= search->forget.cache_size > 0 || l->o->value[OPTION_MEMORY].given;
+    return why;
+  }
   const char *strategy = strategy_in(rest, search->order.kind);
   if (!strategy_parse(&m->strategy, strategy, &why))
     return arena_printf(l->arena, "--forget %.60s: %s", text, why);

@@ -319,7 +319,8 @@ struct ir_model {
   bool uses_priority;   /* only executable processes of the highest priority move */
   bool uses_last;
   bool wants_control;             /* ir_control() is to be called */
-  bool wants_backward;            /* ir_undo() is to be called */
+  bool wants_backward;            /* ir_undo() is to be called, */
+  bool wants_lists;               /* and lists of predecessors are compiled, too */
   const struct observed *assumed; /* by it, of states with this layout (assume.c); or NULL */
   unsigned reductions;            /* enum ir_reduction: those that are wanted */
   unsigned checked;   /* the same: those that are not made, but that their facts be tested */

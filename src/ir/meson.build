@@ -52,6 +52,7 @@ ir_lib = static_library('ir', files(
   'undo_begin.c',
   'undo_born.c',
   'undo_boxes.c',
+  'undo_code.c',
   'undo_forward.c',
   'undo_make.c',
   'undo_manner.c',

@@ -230,6 +230,10 @@ static void undo_action(struct walk *w, uint32_t action) {
   const struct ir_action *a = &w->u->actions->at[action];
   w->tries = 0; /* each action has its own limits: a list is the same in parts */
   w->filled = w->tried = 0;
+  if (w->u->lists && w->u->compiled[action] && w->out != NULL) {
+    undo_by_code(w, action);
+    return;
+  }
   if (w->u->seats != NULL) {
     undo_last(w, action);
     return;
@@ -291,7 +295,7 @@ static struct walk walk_from(const struct undo *u, const struct ts *ts, const ui
   memset(room->hole, 0, BITS_WORDS(u->shape->n_slots) * sizeof *room->hole);
   if (u->seats != NULL)
     begin_seats(&w, room);
-  if (u->pairs != NULL)
+  if (u->pairs != NULL && (!u->lists || u->has_rest || out == NULL))
     pairs_read(u->pairs, &w.row, w.now);
   return w;
 }

@@ -65,6 +65,7 @@ struct undo {
   uint32_t patience; /* so many times as many values as said above, and its square of rows */
   const struct undo *all; /* the same, but that nothing is known of what can be reached */
   bool *compiled;         /* by action: what is before it is counted by compiled code; */
+  bool lists;             /* and listed, too */
   bool has_rest;
   const uint32_t *rest_start, *rest; /* as `start` and `order`, without these */
 };
@@ -127,6 +128,9 @@ static inline bool undo_may_try(struct walk *w, const struct values *values) {
 
 /* All steps are undone: finds the rows that lead to the state. */
 void undo_begin(struct walk *);
+
+/* Finds the rows of an action by compiled code. */
+void undo_by_code(struct walk *, uint32_t action);
 
 typedef void undo_again(struct walk *, uint32_t k, uint32_t argument);
 /* Something depends on a hole: goes on with each value that it may have. */

@@ -37,6 +37,7 @@ struct language_options {
   bool no_remarks;   /* no notes on where Spin differs */
   unsigned compiler; /* enum native_compiler: of models in C */
   bool backward;     /* the model is to go backward, where it can */
+  bool lists;        /* and will often list the states before one, not only count them */
   const struct cairn_model *functions; /* of models in C: there already; NULL: see the text */
   uint32_t token_bits; /* nets: of places without a proven bound; 0: the least */
 };

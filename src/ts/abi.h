@@ -7,7 +7,7 @@
 #ifndef CAIRN_TS_ABI_H
 #define CAIRN_TS_ABI_H
 
-#define TS_ABI 15u /* raised on every change of this file */
+#define TS_ABI 16u /* raised on every change of this file */
 
 #ifdef CAIRN_GENERATED
 typedef signed char int8_t;
@@ -94,6 +94,12 @@ struct ts_pieces {
 enum { TS_PIECE_REFUSED = 6, TS_PIECE_STOPPED, TS_PIECE_ENDS };
 
 struct ts;
+
+/* Who is handed a row, and the first action of its event. found() returns 1: no more, or 0. */
+struct ts_lister {
+  int32_t (*found)(void *context, uint8_t *row, uint32_t action);
+  void *context;
+};
 
 /* What a compiled model exports, as `cairn_code`. All functions are pure: they
  * read their arguments and write only where they are told to. */
@@ -183,6 +189,11 @@ struct ts_code {
   /* For the use of n_predecessors: the same of those actions that the compiled code counts
    * itself. NULL: none. */
   uint32_t (*n_compiled)(const struct ts *, const uint8_t *state, uint32_t length);
+  /* For the use of predecessors and undo: hands on each row before a state, which is a whole
+   * row, by events whose last step is such an action; its process is where the action leads.
+   * Returns 0, or TS_NONE: they are too many, or found() said so. NULL: lists are not compiled.
+   */
+  uint32_t (*list_compiled)(const uint8_t *state, uint32_t action, const struct ts_lister *);
 };
 
 #define TS_NONE 0xFFFFFFFFu

@@ -203,8 +203,9 @@ def backward(args, path, want, seed):
             return
     others = ("dfs", "bbfs:4", "alt:2,1", "random", "best:pseudo-root")
     plain = ["pseudo-root", *(["--self-check"] if args.self_check else [])]
+    listed = [*plain, "--memory", "1G"]  # with a limit the lists are compiled, too
     pilot = ["pseudo-root:pilot" + ("=%d" % max(want["states"] * 3 // 4, 1) if seed % 3 == 0 else "")]
-    for order, way in (("bfs", plain), (others[seed % 5], plain), (others[(seed + 1 + seed // 5 % 4) % 5], plain),
+    for order, way in (("bfs", plain), (others[seed % 5], listed), (others[(seed + 1 + seed // 5 % 4) % 5], plain),
                        (("bfs", *others)[seed // 3 % 6], pilot)):
         got = ask(args, path, order, "--keep-going", "--forget", *way)
         states = got["states"]

@@ -1,4 +1,4 @@
-/* before.c - how many states an action may have led from, as C code.
+/* before.c - the states that an action may have led from, as C code.
  *
  * What ir/undo.c does with each state is done here once, as far as the text of the action says
  * it: which slots an action has overwritten, which of these are solved for, and in which order
@@ -8,11 +8,12 @@
  * what the code has undone leads there, and where working something out could be a model error,
  * that is tested.
  *
- * An action that is not taken here (channels with messages in DVE, an index that is an element
+ * An action that is not taken here (an index that is an element
  * of its own array, what grows too large) is counted by undo.c. Counts of both are the same,
  * where both can tell one.
  *
- * Actions are asked by where their first process came to.
+ * Where lists are compiled, each action has a second function. It is printed in the same way,
+ * but has a loop for every hole, and hands on each row.
  */
 #include "native/emit/before.h"
 
@@ -171,6 +172,8 @@ static void undo_step(struct before *b, const struct small_step *step) {
   case SMALL_END:
     before_end(b, step);
     return;
+  case SMALL_PUT:
+  case SMALL_TAKE:
   case SMALL_OPERATE:
     before_operate(b, step);
     return;
@@ -230,8 +233,7 @@ static bool is_taken(const struct before *b) {
 /* All of the action, as long as two indexes are the same or not as it was decided. */
 static void print_case(struct before *b) {
   struct emit *e = b->e;
-  b->changed.n = b->part.n = 0;
-  b->times = 1;
+  b->changed.n = b->part.n = b->lost.n = 0;
   b->loops = b->decided = 0;
   b->over = false;
   emit_begin_event(e);
@@ -239,6 +241,8 @@ static void print_case(struct before *b) {
     b->temporary[i] = (struct before_temporary){.seen = false};
   emit_line(e, "do {");
   e->depth++;
+  if (b->lists)
+    emit_line(e, "memcpy(row, s, STRIDE);");
   for (b->step = b->steps->n; b->step > 0 && !b->over && !b->fails; b->step--)
     undo_step(b, &b->steps->at[b->step - 1]);
   if (!b->over && !b->fails)
@@ -253,16 +257,20 @@ static void print_case(struct before *b) {
   emit_line(e, "} while (0);");
 }
 
-bool before_print(struct before *b, const struct ir_action *action,
-                  const struct small_steps *steps, uint32_t number) {
+static bool print_function(struct before *b, const struct ir_action *action,
+                           const struct small_steps *steps, uint32_t number) {
   struct emit *e = b->e;
   const size_t begin = e->out->length, expr = e->expr.length;
   begin_action(b, action, steps);
   if (!is_taken(b))
     return false;
-  emit_line(e, "\nstatic uint32_t before_%u(const uint8_t *s) {", number);
+  if (b->lists)
+    emit_line(e, "\nstatic uint32_t rows_%u(const uint8_t *s, const struct ts_lister *to) {",
+              number);
+  else
+    emit_line(e, "\nstatic uint32_t before_%u(const uint8_t *s) {", number);
   e->depth = 1;
-  emit_line(e, "uint8_t row[STRIDE];");
+  emit_line(e, "%suint8_t row[STRIDE];", b->lists ? "__attribute__((aligned(8))) " : "");
   emit_line(e, "uint32_t n = 0;");
   const size_t declarations = e->out->length;
   do {
@@ -282,75 +290,19 @@ bool before_print(struct before *b, const struct ir_action *action,
   return false;
 }
 
-/* ---- all of them
- * ----------------------------------------------------------------------------- */
-
-static bool is_committed(const struct ir_process *p, uint32_t location) {
-  return p->location[location].flags & IR_COMMITTED;
+bool before_print(struct before *b, const struct ir_action *action,
+                  const struct small_steps *steps, uint32_t first, uint32_t number) {
+  b->first = first;
+  b->lists = b->u->lists;
+  const bool is_listed = !b->lists || print_function(b, action, steps, number);
+  b->lists = false;
+  return is_listed && print_function(b, action, steps, number);
 }
 
-/* How many processes are at committed locations, if any ever is. */
-static bool count_committed(struct before *b) {
-  const struct ir_model *m = b->u->model;
-  bool any = false;
-  for (uint32_t p = 0; p < m->n_processes; p++) {
-    const struct ir_process *process = m->process[p];
-    for (uint32_t l = 0; !process->is_property && l < process->n_locations; l++) {
-      if (!is_committed(process, l))
-        continue;
-      if (!any)
-        emit_line(b->e, "uint32_t committed = 0;");
-      any = true;
-      emit_line(b->e, "committed += %s == %u;", before_cell_of(b, process->location_slot).at,
-                l);
-    }
-  }
-  return any;
-}
-
-/* Calls the function of an action, where the others allow that it was the last one. */
-static void call(struct before *b, uint32_t action, bool committed) {
-  const struct ir_action *a = &b->u->actions->at[action];
-  uint32_t n = 0;
-  char other[96] = "", alone[48] = "";
-  for (uint32_t i = 0; i < a->n_moves; i++)
-    n += is_committed(a->move[i].process, a->move[i].edge->to);
-  if (a->n_moves == 2)
-    snprintf(other, sizeof other, "if (%.48s == %u) ",
-             before_cell_of(b, a->move[1].process->location_slot).at, a->move[1].edge->to);
-  if (committed && !is_committed(a->move->process, a->move->edge->from)) {
-    if (a->n_moves == 2 && is_committed(a->move[1].process, a->move[1].edge->from))
-      return;
-    snprintf(alone, sizeof alone, "if (committed == %u) ", n);
-  }
-  emit_line(b->e, "%s%sn += before_%u(s);", other, alone, action);
-}
-
-static void print_process(struct before *b, const struct ir_process *p, bool committed) {
-  const struct undo *u = b->u;
-  const uint32_t *start = &u->start[u->first[p->index]];
-  emit_line(b->e, "switch (%s) {", before_cell_of(b, p->location_slot).at);
-  for (uint32_t l = 0; l < p->n_locations; l++) {
-    bool any = false;
-    for (uint32_t i = start[l]; i < start[l + 1]; i++) {
-      if (!u->compiled[u->order[i]])
-        continue;
-      if (!any)
-        emit_line(b->e, "case %u:", l);
-      any = true;
-      b->e->depth++;
-      call(b, u->order[i], committed);
-      b->e->depth--;
-    }
-    if (any)
-      emit_line(b->e, "  break;");
-  }
-  emit_line(b->e, "}");
-}
-
-struct before before_open_model(struct emit *e, const struct undo *u) {
+struct before before_open_model(struct emit *e, struct undo *u) {
   struct before b = {.e = e, .u = u, .in = emit_context("s", "row")};
   const uint32_t n_pairs = u->pairs == NULL ? 0 : u->pairs->n;
+  u->lists = e->model->wants_lists;
   b.from = arena_alloc(e->arena, ts_stride(e->shape));
   b.space = ARENA_ARRAY(e->arena, e->shape->n_variables + (size_t)1, struct before_space);
   b.brought = ARENA_ARRAY(e->arena, e->shape->n_variables + (size_t)1, uint32_t);
@@ -360,23 +312,4 @@ struct before before_open_model(struct emit *e, const struct undo *u) {
   e->helpers |= EMIT_BEFORE;
   emit_escape(&b.in, 0, "(void)", "; continue;");
   return b;
-}
-
-void emit_before(struct emit *e, struct undo *u) {
-  const struct ir_model *m = u->model;
-  struct before b = before_open_model(e, u);
-  for (uint32_t i = 0; i < u->actions->n; i++)
-    u->compiled[i] = before_print(&b, &u->actions->at[i], &u->steps[i], i);
-  emit_line(e, "\nstatic uint32_t n_compiled(const struct ts *ts, const uint8_t *s, uint32_t "
-               "length) {");
-  e->depth = 1;
-  emit_begin_event(e);
-  emit_line(e, "uint64_t n = 0;");
-  const bool committed = count_committed(&b);
-  for (uint32_t p = 0; p < m->n_processes; p++)
-    if (!m->process[p]->is_property)
-      print_process(&b, m->process[p], committed);
-  emit_line(e, "return n < TS_NONE ? (uint32_t)n : TS_NONE;");
-  e->depth = 0;
-  emit_line(e, "}");
 }

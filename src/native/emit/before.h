@@ -79,9 +79,14 @@ struct before {
   /* Whether two indexes are the same, where only C knows: one case after the other. */
   bool decision[BEFORE_DECISIONS];
   uint32_t decided, n_decisions; /* in this case so far; and those of it that are to be */
-  uint64_t times;                /* each row stands for so many, by messages that are lost */
-  bool fails;                    /* the compiler does not take this action */
-  bool over;                     /* what follows is never reached */
+  struct {
+    uint32_t *at;
+    uint32_t n, capacity;
+  } lost;     /* slots of a received message of which nobody knows what they had */
+  bool lists; /* the function in hand lists rows, all of which is there; else it counts them */
+  uint32_t first; /* the action that its events begin with */
+  bool fails;     /* the compiler does not take this action */
+  bool over;      /* what follows is never reached */
 };
 
 struct before_text { /* a short piece of C */
@@ -92,10 +97,20 @@ struct before_text { /* a short piece of C */
  */
 
 /* What is the same for all actions of a model. */
-struct before before_open_model(struct emit *, const struct undo *);
-/* Prints the function before_%u with that number; false: there is none. */
+struct before before_open_model(struct emit *, struct undo *);
+/* Prints the function before_%u with that number, and rows_%u where lists are compiled; false:
+ * they are not to be called. `first`: the action that the events begin with. */
 bool before_print(struct before *, const struct ir_action *, const struct small_steps *,
-                  uint32_t number);
+                  uint32_t first, uint32_t number);
+
+/* ---- before_call.c ------------------------------------------------------------------------
+ */
+
+/* Print what n_compiled(), or (b->lists) list_compiled(), begins and ends with. */
+void before_head(struct before *);
+void before_tail(struct before *);
+/* The statement in it that calls the function of that number. */
+struct before_text before_call(const struct before *, uint32_t number);
 
 /* ---- before_operate.c ----------------------------------------------------------------------
  */

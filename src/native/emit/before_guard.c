@@ -60,11 +60,16 @@ void before_set(struct before *b, struct before_slot *at, const char *value) {
   at->loops = b->loops;
 }
 
+/* Who lists has the patience of the interpreter. */
+static uint32_t most_turns(const struct before *b) {
+  return b->lists ? UNDO_MOST_TRIED : BEFORE_TURNS;
+}
+
 void before_open(struct before *b) {
   b->e->depth++;
   if (b->loops++ == 0)
     b->looped = b->step;
-  emit_line(b->e, "if (++turns > %u) return TS_NONE;", BEFORE_TURNS);
+  emit_line(b->e, "if (++turns > %u) return TS_NONE;", most_turns(b));
 }
 
 /* How many bits a set of values of the hole has, in C. */
@@ -93,6 +98,25 @@ static void loop_bits(struct before *b, struct before_slot *at, bool last,
   at->checked = last;
 }
 
+/* Many values: from the least to the largest. */
+static void loop_values(struct before *b, struct before_slot *at, const struct values *values) {
+  const uint32_t name = b->names++;
+  char value[16];
+  snprintf(value, sizeof value, "x%u", name);
+  if (values_count(values) > most_turns(b)) {
+    emit_line(b->e, "return TS_NONE;");
+    b->over = true;
+    return;
+  }
+  emit_line(b->e, "for (int32_t x%u = %d; x%u <= %d; x%u++) {", name, (int)values->low, name,
+            (int)values->high, name);
+  before_open(b);
+  const uint64_t width = (uint64_t)((int64_t)values->high - values->low) + 1;
+  if (width != values_count(values))
+    before_need(b, values, value, "");
+  before_set(b, at, value);
+}
+
 /* What a hole may have where the step in hand is. Whoever asks sees to it that it has no other.
  */
 static struct values bound(const struct before *b, struct before_slot *at) {
@@ -113,22 +137,8 @@ static void loop(struct before *b, struct before_slot *at, bool last) {
     loop_bits(b, at, last, &values);
     return;
   }
-  const uint32_t name = b->names++;
-  char value[16];
-  snprintf(value, sizeof value, "x%u", name);
-  if (values_count(&values) > BEFORE_TURNS) {
-    emit_line(b->e, "return TS_NONE;");
-    b->over = true;
-    return;
-  }
-  emit_line(b->e, "for (int32_t x%u = %d; x%u <= %d; x%u++) {", name, (int)values.low, name,
-            (int)values.high, name);
-  before_open(b);
-  const uint64_t width = (uint64_t)((int64_t)values.high - values.low) + 1;
-  if (width != values_count(&values))
-    before_need(b, &values, value, "");
-  before_set(b, at, value);
-  if (last)
+  loop_values(b, at, &values);
+  if (last && !b->over)
     before_check(b, at);
 }
 
@@ -379,7 +389,13 @@ static struct before_text factor(struct before *b, struct before_slot *at, uint6
 /* Adds the product over the holes that are left. */
 static void multiply(struct before *b) {
   struct before_text ways;
-  uint64_t most = b->times;
+  uint64_t most = 1;
+  for (uint32_t i = 0; i < b->lost.n && most <= UINT16_MAX; i++)
+    most *= values_count(bounds_ever(b->u->bounds, b->lost.at[i]));
+  if (most > UINT16_MAX) {
+    emit_line(b->e, "return TS_NONE;");
+    return;
+  }
   snprintf(ways.at, sizeof ways.at, "%u", (unsigned)most);
   for (struct before_slot *at; !b->fails && (at = next_hole(b, true)) != NULL;) {
     const struct before_text more = factor(b, at, &most);
@@ -396,6 +412,16 @@ static void multiply(struct before *b) {
   emit_line(b->e, "n += %s;", ways.at);
 }
 
+/* Hands on the row, with each message that may have been lost. */
+static void hand_on(struct before *b) {
+  for (uint32_t i = 0; i < b->lost.n && !b->over; i++) {
+    struct before_slot field = {.slot = b->lost.at[i]};
+    emit_mark_written(b->e, field.slot);
+    loop_values(b, &field, bounds_ever(b->u->bounds, field.slot));
+  }
+  emit_line(b->e, "if (to->found(to->context, row, %u)) return TS_NONE;", b->first);
+}
+
 void before_begin(struct before *b) {
   struct before_slot *at;
   for (uint32_t i = 0; i < b->action->n_moves; i++)
@@ -406,12 +432,12 @@ void before_begin(struct before *b) {
     if (!b->over)
       settle(b);
   }
-  while (!b->over && !b->fails && (at = next_hole(b, false)) != NULL)
+  while (!b->over && !b->fails && (at = next_hole(b, b->lists)) != NULL)
     loop(b, at, true);
   if (b->over || b->fails)
     return;
-  if (b->times >= UINT16_MAX)
-    emit_line(b->e, "return TS_NONE;");
+  if (b->lists)
+    hand_on(b);
   else
     multiply(b);
 }

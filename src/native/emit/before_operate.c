@@ -2,9 +2,9 @@
  *
  * The channel has places and is always the same, messages come out in the order in which they
  * went in. The message that was sent is the last one, read where it is. One that was received
- * is not put back, for nothing reads it: what is known of each of its values is compared with
- * what the field ever has, and where nothing is known each row stands for as many as the field
- * has values.
+ * is put back only for a list, for nothing reads it: what is known of each of its values is
+ * compared with what the field ever has, and where nothing is known each row stands for as many
+ * as the field has values.
  */
 #include "native/emit/before.h"
 
@@ -34,17 +34,17 @@ void before_end(struct before *b, const struct small_step *step) {
 
 /* ---- operations ------------------------------------------------------------------------ */
 
-/* Field f of the message whose number is in q%u, less one. */
+/* Field f of a message in `base`, which is "s" or "row"; `message`: its number, in C. */
 static struct before_text cell(const struct before *b, const struct ir_channel *c, uint32_t f,
-                               uint32_t name) {
+                               const char *base, const char *message) {
   const struct ts_slot *s = &b->e->shape->slot[ir_channel_cell(c, 0, f).slot];
   struct before_text text;
   if (s->bytes == 1 && !s->is_signed)
-    snprintf(text.at, sizeof text.at, "s[%u + q%u - 1]", s->offset, name);
+    snprintf(text.at, sizeof text.at, "%s[%u + %s]", base, s->offset, message);
   else
-    snprintf(text.at, sizeof text.at, "%c%u(s, %u + %u * (q%u - 1))",
-             s->is_signed || s->bytes == 4 ? 'I' : 'U', s->bytes * 8, s->offset, s->bytes,
-             name);
+    snprintf(text.at, sizeof text.at, "%c%u(%s, %u + %u * (%s))",
+             s->is_signed || s->bytes == 4 ? 'I' : 'U', s->bytes * 8, base, s->offset, s->bytes,
+             message);
   return text;
 }
 
@@ -76,11 +76,15 @@ static void count(struct before *b, const struct ir_channel *c, uint32_t name, i
 
 static void undo_send(struct before *b, const struct small_step *step, uint32_t name) {
   const struct ir_channel *c = step->channel;
+  char last[24];
+  snprintf(last, sizeof last, "q%u - 1", name);
   before_reject(b, "q%u == 0", name);
   for (uint32_t f = 0; f < step->n; f++) {
     const uint32_t value = b->names++;
     char text[16];
-    emit_line(b->e, "const int32_t v%u = %s;", value, cell(b, c, f, name).at);
+    emit_line(b->e, "const int32_t v%u = %s;", value, cell(b, c, f, "s", last).at);
+    if (b->lists)
+      emit_line(b->e, "%s = 0;", cell(b, c, f, "row", last).at);
     snprintf(text, sizeof text, "v%u", value);
     see(b, step->temporary + f, text, c->field[f]);
   }
@@ -91,6 +95,8 @@ static void undo_send(struct before *b, const struct small_step *step, uint32_t 
 static void need_field(struct before *b, const struct ir_channel *c, uint32_t f,
                        const char *value) {
   before_need(b, bounds_ever(b->u->bounds, ir_channel_cell(c, 0, f).slot), value, "");
+  if (b->lists)
+    emit_line(b->e, "%s = %s;", cell(b, c, f, "row", "0").at, value);
 }
 
 static void wanted(struct before *b, const struct ir_channel *c, uint32_t f,
@@ -121,13 +127,11 @@ static void stored(struct before *b, const struct ir_channel *c, uint32_t f,
 /* Nobody knows what it was. */
 static void lost(struct before *b, const struct ir_channel *c, uint32_t f) {
   const struct values *values = bounds_ever(b->u->bounds, ir_channel_cell(c, 0, f).slot);
-  const uint64_t n = values_count(values);
   if (values_is_none(values)) {
     before_reject(b, "1");
     b->over = true;
   }
-  if (b->times < UINT16_MAX)
-    b->times *= n < UINT16_MAX ? n : UINT16_MAX;
+  *ARENA_PUSH(b->e->arena, &b->lost) = ir_channel_cell(c, 0, f).slot;
 }
 
 static void undo_receive(struct before *b, const struct small_step *step, uint32_t name) {
@@ -135,11 +139,15 @@ static void undo_receive(struct before *b, const struct small_step *step, uint32
   before_reject(b, "q%u == %u", name, c->capacity);
   count(b, c, name, 1);
   for (uint32_t f = 0; f < step->n && !b->over && !b->fails; f++) {
-    const struct ir_expr *e = step->operation->value[f];
+    const struct ir_expr *e = step->kind == SMALL_TAKE ? NULL : step->operation->value[f];
     const struct before_temporary *t = &b->temporary[step->temporary + f];
-    if (e->kind == IR_MATCH || e->kind == IR_CONST)
+    const struct ts_slot *s = &b->e->shape->slot[ir_channel_cell(c, 0, f).slot];
+    if (b->lists && c->capacity > 1)
+      emit_line(b->e, "memcpy(row + %u, s + %u, %u);", s->offset + s->bytes, s->offset,
+                (c->capacity - 1) * s->bytes);
+    if (e != NULL && (e->kind == IR_MATCH || e->kind == IR_CONST))
       wanted(b, c, f, e->kind == IR_MATCH ? e->a : e);
-    else if (e->kind == IR_DROP || !t->seen)
+    else if (!t->seen)
       lost(b, c, f);
     else
       stored(b, c, f, t);
@@ -148,13 +156,14 @@ static void undo_receive(struct before *b, const struct small_step *step, uint32
 
 void before_operate(struct before *b, const struct small_step *step) {
   const struct ir_channel *c = step->channel;
-  if (before_find(b, c->count_slot) != NULL) { /* its messages would have to move */
+  /* Of a second operation the messages would have to move. */
+  if (before_find(b, c->count_slot) != NULL || step->n != c->n_fields) {
     b->fails = true;
     return;
   }
   const uint32_t name = b->names++;
   emit_line(b->e, "const uint32_t q%u = %s;", name, before_cell_of(b, c->count_slot).at);
-  if (step->operation->is_send)
+  if (step->kind == SMALL_OPERATE ? step->operation->is_send : step->kind == SMALL_PUT)
     undo_send(b, step, name);
   else
     undo_receive(b, step, name);

@@ -57,8 +57,8 @@ static void print_ways(struct printing *p) {
     p->number[i] = number;
     for (uint32_t k = 0; k < ways->way.n && p->u->compiled[i]; k++) {
       const struct undo_way *way = &ways->way.at[k];
-      p->u->compiled[i] = p->b->e->out->length - begin < ALL_ROOM &&
-                          before_print(p->b, &way->action, &way->steps, number++);
+      p->u->compiled[i] = p->b->e->out->length - begin < (size_t)ALL_ROOM << p->u->lists &&
+                          before_print(p->b, &way->action, &way->steps, way->first, number++);
     }
   }
   settle(p);
@@ -93,7 +93,7 @@ static void call(const struct printing *p, const struct ir_process *last,
       text_printf(out, "%s%s == %u && ", lives(p, move->process->index).at,
                   before_cell_of(p->b, move->process->location_slot).at, move->edge->to);
   }
-  text_printf(out, "1) n += before_%u(s);\n", number);
+  text_printf(out, "1) %s\n", before_call(p->b, number).at);
 }
 
 static bool has_functions(const struct printing *p, uint32_t action) {
@@ -146,6 +146,22 @@ static void print_process(const struct printing *p, const struct ir_process *pro
   emit_line(p->b->e, "}");
 }
 
+static void print_lists(const struct printing *p) {
+  p->b->lists = true;
+  before_head(p->b);
+  emit_line(p->b->e, "switch (action) {");
+  for (uint32_t i = 0; i < p->u->actions->n; i++) {
+    if (!has_functions(p, i))
+      continue;
+    emit_line(p->b->e, "case %u:", i);
+    for (uint32_t k = 0; k < p->ways[i].way.n; k++)
+      call(p, p->u->actions->at[i].move->process, &p->ways[i].way.at[k], p->number[i] + k);
+    emit_line(p->b->e, "  break;");
+  }
+  emit_line(p->b->e, "}");
+  before_tail(p->b);
+}
+
 void emit_before_seats(struct emit *e, struct undo *u) {
   struct before b = before_open_model(e, u);
   const struct ir_model *const whole = e->model;
@@ -163,17 +179,13 @@ void emit_before_seats(struct emit *e, struct undo *u) {
   undo_ways_together(u, together);
   find_ways(&p);
   print_ways(&p);
-  emit_line(e, "\nstatic uint32_t n_compiled(const struct ts *ts, const uint8_t *s, uint32_t "
-               "length) {");
-  e->depth = 1;
-  emit_begin_event(e);
-  emit_line(e, "uint64_t n = 0;");
+  before_head(&b);
   for (uint32_t i = 0; i < u->model->n_processes; i++)
     if (!u->model->process[i]->is_property)
       print_process(&p, u->model->process[i]);
-  emit_line(e, "return n < TS_NONE ? (uint32_t)n : TS_NONE;");
-  e->depth = 0;
-  emit_line(e, "}");
+  before_tail(&b);
+  if (u->lists)
+    print_lists(&p);
   e->model = whole;
   e->has_frames = true;
   e->by_offset = false;

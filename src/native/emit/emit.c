@@ -260,12 +260,14 @@ static void print_all(struct emit *e, struct text *out) {
   text_printf(out,
               "\nextern const struct ts_code cairn_code;\n"
               "const struct ts_code cairn_code = {TS_ABI, initial, successors, violated, %s, "
-              "%s, %s, %s, %s, %s%s};\n",
+              "%s, %s, %s, %s, %s%s%s};\n",
               e->model->synchronous ? "steps" : "0", e->has_frames ? "ends" : "0",
               e->has_frames && e->report_truncation ? "initial_cuts" : "0",
               e->model->n_measures > 0 ? "measure" : "0",
               e->model->atoms.n > 0 ? "letter" : "0", e->model->changes.n > 0 ? "change" : "0",
-              e->counts_back ? ", .n_compiled = n_compiled" : "");
+              e->counts_back ? ", .n_compiled = n_compiled" : "",
+              e->counts_back && e->model->wants_lists ? ", .list_compiled = list_compiled"
+                                                      : "");
 }
 
 static void emit_body(struct emit *e, struct undo *undo) {

@@ -3,6 +3,7 @@ native_sources += files(
   'before_guard.c',
   'before_index.c',
   'before_inverse.c',
+  'before_call.c',
   'before_operate.c',
   'before_pairs.c',
   'before_place.c',
