@@ -97,7 +97,7 @@ soundness: all
 	@tests/soundness/models.py --cairn build/cairn
 	@for way in por por:alone por:chosen por:stubborn; do python3 tests/soundness/por.py --cairn build/cairn --reduce $$way --most 200000 || exit 1; done
 	@tests/soundness/once.py --cairn build/cairn --dve 20000 --nets 60 --promela 100 --limits
-	@tests/soundness/once.py --cairn build/cairn --dve 20000 --promela 100 --pilot
+	@tests/soundness/once.py --cairn build/cairn --dve 20000 --nets 60 --promela 100 --pilot
 	@tests/backward/random_models.py --count 1000
 	@tests/soundness/independence.py --cairn build/cairn --most 10000
 

@@ -240,6 +240,8 @@ static bool compile_again(struct check *c) {
   search_result_free(&c->now.result);
   c->now.result = (struct search_result){.limit = SEARCH_MEMORY};
   check_unwrap(c);
+  if (c->methods.pilot.wraps)
+    return true;
   c->loaded.model->assumed = c->methods.pilot.observed;
   bool fine = (grows ? loaded_grow : loaded_again)(&c->loaded, c->o, reports_truncation(c));
   c->loaded.model->assumed = NULL;
@@ -365,6 +367,7 @@ static bool search(struct check *c) {
   double began = clock_now();
   progress_begin(&c->progress, c->host.terminal, &c->search.limit,
                  budget_limit(c->loaded.budget));
+  c->methods.pilot.wraps = !loaded_is_compiled(&c->loaded);
   do
     fine = fine && search_tasks(c, began, &again);
   while (fine && again && (fine = compile_again(c)));

@@ -53,7 +53,6 @@ static const char *read_store(struct loaded *l, const struct options *o,
   if (why != NULL)
     return why;
   l->how.backward |= (search->store.rebuild.variants & STORE_BACKWARD) != 0;
-  l->how.lists |= (search->store.rebuild.variants & STORE_BACKWARD) != 0;
   /* Without a budget given, most of the machine is no good size for a table. */
   if (search->store.kind->sized && search->store.size == 0 && !o->value[OPTION_MEMORY].given)
     search->store.size = few < limit / 4 ? few : limit / 4;
@@ -168,11 +167,8 @@ static const char *read_forget(struct methods *m, struct loaded *l, const char *
   if (search->forget.kind == NULL)
     return no_such(l, OPTION_FORGET, text);
   l->how.backward |= (search->forget.kind->traits & FORGET_BACKWARD) != 0;
-  if (search->forget.kind->traits & FORGET_ONCE) {
-    why = read_forget_once(m, l, text, rest, search);
-    l->how.lists |= search->forget.cache_size > 0 || l->o->value[OPTION_MEMORY].given;
-    return why;
-  }
+  if (search->forget.kind->traits & FORGET_ONCE)
+    return read_forget_once(m, l, text, rest, search);
   const char *strategy = strategy_in(rest, search->order.kind);
   if (!strategy_parse(&m->strategy, strategy, &why))
     return arena_printf(l->arena, "--forget %.60s: %s", text, why);
@@ -208,6 +204,14 @@ static const char *read_progress(struct methods *m, struct loaded *l, const char
       return NULL;
     begin = c + 1;
   }
+}
+
+/* Whether a search that goes backward is likely to list predecessors, not only to count them.
+ */
+static bool lists_often(const struct options *o, const struct search_options *search) {
+  return search->forget.cache_size > 0 || o->value[OPTION_MEMORY].given ||
+         (search->order.kind->traits & FRONTIER_COUNTED) ||
+         (search->store.rebuild.variants & STORE_BACKWARD);
 }
 
 static bool either(const struct options *o, enum option a, enum option b) {
@@ -278,6 +282,7 @@ static const char *judge(struct methods *m, const struct options *o, struct load
   }
   const unsigned both = l->reductions & l->checked ? RULES_DOUBTED : 0u;
   const unsigned merged = (l->reductions & IR_MERGE) ? RULES_MERGED : 0u;
+  l->how.lists = lists_often(o, search);
   const unsigned pilot = m->pilot.stage == PILOT_NONE ? 0u : RULES_PILOT;
   m->judged = (struct rules_case){search, asked(o) | merged | both | pilot, memory, NULL};
   l->names_reductions = l->reductions != 0;

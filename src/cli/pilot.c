@@ -2,6 +2,7 @@
 #include "cli/pilot.h"
 
 #include "search/forget/first.h"
+#include "ts/assuming.h"
 
 void pilot_close(struct pilot *p) {
   observed_close(p->observed);
@@ -15,11 +16,17 @@ static bool observe(void *visitor, const struct search_visited *visited) {
   return true;
 }
 
+struct confirming {
+  struct pilot *pilot;
+  const struct search_options *asked; /* whose visitor sees the states, too */
+};
+
 static bool confirm(void *visitor, const struct search_visited *visited) {
-  struct pilot *p = visitor;
-  if (observed_add(p->observed, visited->state, visited->length))
-    p->stage = PILOT_REFUTED;
-  return p->stage == PILOT_ASSUMED;
+  const struct confirming *c = visitor;
+  if (!observed_add(c->pilot->observed, visited->state, visited->length))
+    return c->asked->visit == NULL || c->asked->visit(c->asked->visitor, visited);
+  c->pilot->stage = PILOT_REFUTED;
+  return false;
 }
 
 static void run_pilot(struct pilot *p, const struct ts *ts,
@@ -44,18 +51,28 @@ static void run_pilot(struct pilot *p, const struct ts *ts,
                                   .seconds = result->figures.seconds};
 }
 
+/* Without memory for the wrapper nothing is assumed, which only keeps more states. */
+static void run_assuming(struct pilot *p, const struct ts *ts,
+                         const struct search_options *asked, struct budget *budget,
+                         struct search_result *result) {
+  struct ts *wrapped = p->wraps ? assuming_open(ts, p->observed, budget) : NULL;
+  struct confirming confirming = {p, asked};
+  struct search_options options = *asked;
+  options.visit = confirm;
+  options.visitor = &confirming;
+  search_run(wrapped != NULL ? wrapped : ts, &options, budget, result);
+  assuming_close(wrapped);
+}
+
 bool pilot_search(struct pilot *p, const struct ts *ts, const struct search_options *options,
                   struct budget *budget, struct search_result *result) {
   const enum pilot_stage stage = p->stage;
-  struct search_options proper = *options;
-  if (stage == PILOT_ASSUMED) {
-    proper.visit = confirm;
-    proper.visitor = p;
-  }
   if (stage == PILOT_DUE)
     run_pilot(p, ts, options, budget, result);
+  else if (stage == PILOT_ASSUMED)
+    run_assuming(p, ts, options, budget, result);
   else
-    search_run(ts, &proper, budget, result);
+    search_run(ts, options, budget, result);
   if (result->limit == SEARCH_PLACES && stage != PILOT_NONE)
     p->stage = PILOT_DUE; /* there will be other slots */
   if (p->stage != PILOT_ASSUMED)

@@ -1,10 +1,11 @@
 /* pilot.h - `--forget pseudo-root:pilot`: a first search finds invariants for going backward.
  *
  * The pilot keeps hashes of states, and observes their values (ts/observed.h). The model is
- * compiled again with these assumed, so that fewer predecessors count that are never reached.
- * The pilot may have missed states, so the search proper tests each state that it stores. If
- * all are allowed, each event that came was counted, and that is all that forgetting needs. At
- * the first one that is not, the search is given up and begins again with nothing assumed.
+ * compiled again with these assumed (a net is wrapped, ts/assuming.h), so that fewer
+ * predecessors count that are never reached. The pilot may have missed states, so the search
+ * proper tests each state that it stores. If all are allowed, each event that came was counted,
+ * and that is all that forgetting needs. At the first one that is not, the search is given up
+ * and begins again with nothing assumed.
  */
 #ifndef CAIRN_CLI_PILOT_H
 #define CAIRN_CLI_PILOT_H
@@ -21,6 +22,7 @@ enum pilot_stage {
 
 struct pilot {
   enum pilot_stage stage;
+  bool wraps;                /* the model is not compiled */
   uint64_t states;           /* that it stores at most; 0: as many as memory allows */
   struct observed *observed; /* what the model is to be compiled with; or NULL */
   struct search_first cost;

@@ -318,11 +318,10 @@ struct ir_model {
   bool end_needs_empty; /* a valid end needs empty channels */
   bool uses_priority;   /* only executable processes of the highest priority move */
   bool uses_last;
-  bool wants_control;             /* ir_control() is to be called */
-  bool wants_backward;            /* ir_undo() is to be called, */
-  bool wants_lists;               /* and lists of predecessors are compiled, too */
-  const struct observed *assumed; /* by it, of states with this layout (assume.c); or NULL */
-  unsigned reductions;            /* enum ir_reduction: those that are wanted */
+  bool wants_control;               /* ir_control() is to be called */
+  bool wants_backward, wants_lists; /* ir_undo() is; lists are to be compiled, too */
+  const struct observed *assumed;   /* by ir_undo(), of this layout (assume.c); or NULL */
+  unsigned reductions;              /* enum ir_reduction: those that are wanted */
   unsigned checked;   /* the same: those that are not made, but that their facts be tested */
   uint32_t n_merged;  /* edges that the next one was joined to */
   uint32_t n_cleared; /* effects that set dead variables to zero */

@@ -75,10 +75,6 @@ static bool forgets_backward(const struct rules_case *c) {
          (c->asked & RULES_FORWARD);
 }
 
-static bool pilots_in_vain(const struct rules_case *c) {
-  return (c->asked & RULES_PILOT) && (c->asked & RULES_AS_IS);
-}
-
 static bool pilots_and_saves(const struct rules_case *c) {
   return (c->asked & RULES_PILOT) && (c->asked & RULES_CHECKPOINT);
 }
@@ -322,11 +318,6 @@ const struct rule rules[] = {
      "({why not backward})",
      "use --forget {forgetting forward}", "--forget pseudo-root --ltl []x<9",
      "--forget in-degree --ltl []x<9", false},
-    {"pilot, language", pilots_in_vain,
-     "what a pilot observes is compiled into the model, and nets are not compiled",
-     "leave out :pilot, or use --forget {forgetting forward}",
-     "--forget pseudo-root:pilot --token-bits 16", "--forget pseudo-root --token-bits 16",
-     false},
     {"pilot, checkpoint", pilots_and_saves,
      "what a pilot observes is not in the file of a checkpoint", "leave out :pilot",
      "--forget pseudo-root:pilot --checkpoint c", "--forget pseudo-root --checkpoint c", false},

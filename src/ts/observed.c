@@ -73,14 +73,20 @@ struct observed *observed_open(const struct ts_shape *shape, struct budget *budg
   return o;
 }
 
+/* Where a value is in the list; it->n: nowhere. */
+static uint32_t place_of(const struct listed *it, int32_t value) {
+  uint32_t place = 0;
+  while (place < it->n && it->value[place] != value)
+    place++;
+  return place;
+}
+
 /* One of the first slots has this value now. True: it was not in its list. */
 static bool list_value(struct observed *o, uint32_t slot, int32_t value) {
   struct listed *it = &o->listed[slot];
-  uint32_t place = 0;
   if (it->has_many)
     return false;
-  while (place < it->n && it->value[place] != value)
-    place++;
+  const uint32_t place = place_of(it, value);
   const bool is_new = place == it->n;
   if (is_new && place < OBSERVED_VALUES) {
     it->value[place] = value;
@@ -131,6 +137,52 @@ bool observed_add(struct observed *o, const uint8_t *state, uint32_t length) {
   for (uint32_t i = 0; i < n_changed; i++)
     is_new |= add_pairs(o, changed[i]);
   return is_new;
+}
+
+/* A value of one of the first slots as a bit; 0: it is not listed. */
+static uint64_t bit_of(const struct observed *o, uint32_t slot, const uint8_t *row) {
+  const struct listed *it = &o->listed[slot];
+  const uint32_t place = place_of(it, (int32_t)ts_value(&o->watched[slot].slot, row));
+  return it->has_many || place == it->n ? 0 : UINT64_C(1) << place;
+}
+
+/* `known`: the bits of the state. */
+static bool allows(const struct observed *o, const uint8_t *state, const uint64_t *known,
+                   const uint8_t *row) {
+  uint64_t bit[OBSERVED_SLOTS], fresh = 0;
+  uint32_t changed[OBSERVED_SLOTS], n_changed = 0;
+  memcpy(bit, known, o->n_listed * sizeof *bit);
+  for (uint32_t i = 0; i < o->n_slots; i++) {
+    const struct watched *it = &o->watched[i];
+    if (it->slot.bytes == 1 && row[it->slot.offset] == state[it->slot.offset])
+      continue;
+    const int32_t value = (int32_t)ts_value(&it->slot, row);
+    if (value < it->low || value > it->high)
+      return false;
+    if (i >= o->n_listed || o->listed[i].has_many)
+      continue;
+    bit[i] = bit_of(o, i, row);
+    if (bit[i] == 0)
+      return false;
+    changed[n_changed++] = i;
+  }
+  for (uint32_t k = 0; k < n_changed && fresh == 0; k++) {
+    const uint64_t *with = o->listed[changed[k]].with[__builtin_ctzll(bit[changed[k]])];
+    for (uint32_t i = 0; i < o->n_listed; i++)
+      fresh |= bit[i] & ~with[i];
+  }
+  return fresh == 0;
+}
+
+uint32_t observed_count(const struct observed *o, const uint8_t *state,
+                        const struct ts_batch *batch) {
+  uint64_t known[OBSERVED_SLOTS];
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < o->n_listed; i++)
+    known[i] = bit_of(o, i, state);
+  for (uint32_t i = 0; i < batch->n; i++)
+    n += allows(o, state, known, batch->rows + i * batch->stride);
+  return n;
 }
 
 struct observed_values observed_values(const struct observed *o, uint32_t slot) {

@@ -24,6 +24,10 @@ void observed_close(struct observed *); /* NULL: nothing happens */
  * differs from the state added last. Where memory is exhausted less is known of a slot. */
 bool observed_add(struct observed *, const uint8_t *state, uint32_t length);
 
+/* How many rows of a batch are allowed, of a model whose states are equally long. Only what
+ * differs from `state` is tested: if that is not allowed, they may be taken for too many. */
+uint32_t observed_count(const struct observed *, const uint8_t *state, const struct ts_batch *);
+
 struct observed_values {
   int32_t low, high; /* low > high: no state was added */
   uint32_t n;        /* 0: any value in between */

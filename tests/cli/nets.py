@@ -184,6 +184,17 @@ def check_states_that_are_not_reached_again(t):
     assert (got["visited"], got["stored"]) == (10, 0), got
 
 
+def check_a_pilot_of_a_net(t):
+    """The key is dropped at b only, so it is never gone while the token is at a. No sum of tokens shows that."""
+    t.file("m.pnml", net(place("key", 1) + place("gone") + place("a", 1) + place("b") + transition("move") + transition("drop") +
+                         arc("a", "move") + arc("move", "b") + arc("key", "drop") + arc("b", "drop") + arc("drop", "b") + arc("drop", "gone")))
+    words = ["m.pnml", "--property", "safety", "--forget"]
+    plain, whole, cut = (t.check(*words, "pseudo-root" + more) for more in ("", ":pilot", ":pilot=1"))
+    assert [(got["states"]["visited"], got["states"]["stored"]) for got in (plain, whole, cut)] == [(3, 1), (3, 0), (3, 1)]
+    assert whole["first_pass"]["held"] and not cut["first_pass"]["held"]
+    assert plain["marking"] == whole["marking"] == cut["marking"] == {"most": 2, "most_in_place": 1}
+
+
 def check_automata_that_are_not_reached_again(t):
     """The same examples as automata in DVE that shake hands: the philosophers keep exactly what their net does."""
     root = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
