@@ -30,6 +30,7 @@ struct sum {
 
 struct net_sums {
   const struct net_layout *layout;
+  const struct fire *backward;
   struct sum *sum;
   uint32_t n, n_terms;
 };
@@ -99,15 +100,29 @@ const struct net_sums *net_sums_make(const struct net *net, const struct net *tu
     return NULL;
   struct net_sums *sums = ARENA_NEW(net->arena, struct net_sums);
   sums->layout = layout;
+  sums->backward = backward;
   sums->sum = ARENA_ARRAY(net->arena, 2 * SUMS_MOST, struct sum);
   add_sums(sums, net, backward, false);
   add_sums(sums, turned, backward, true);
   return sums->n == 0 ? NULL : sums;
 }
 
+/* Whether an action that changes the sum may still lead back. Where they are few, that is found
+ * out sooner than the sum. */
+static bool matters(const struct net_sums *sums, const struct sum *sum, const uint8_t *state,
+                    const uint64_t *skip) {
+  bool any = 2 * sum->n_actions > sum->n_places;
+  for (uint32_t k = 0; k < sum->n_actions && !any; k++)
+    any = !bits_test(skip, sum->action[k].which) &&
+          fire_enabled(sums->backward, sum->action[k].which, state);
+  return any;
+}
+
 void net_sums_rule_out(const struct net_sums *sums, const uint8_t *state, uint64_t *skip) {
   for (uint32_t i = 0; i < sums->n; i++) {
     const struct sum *sum = &sums->sum[i];
+    if (!matters(sums, sum, state, skip))
+      continue;
     int64_t now = 0;
     for (uint32_t k = 0; k < sum->n_places; k++)
       now += sum->place[k].amount * net_tokens(sums->layout, sum->place[k].which, state);

@@ -138,9 +138,26 @@ static void test_large_sums(void **state) {
   assert_same(&less, &want);
 }
 
+static void test_widened(void **state) {
+  (void)state;
+  const int32_t cases[][4] = {{3, 20, 0, 31},
+                              {0, 255, 0, 255},
+                              {-1, 64, -1, 127},
+                              {-129, -5, -256, 0},
+                              {INT32_MIN + 1, 1 << 30, INT32_MIN, INT32_MAX}};
+  for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    struct values s = values_one(cases[i][0]);
+    add(&s, cases[i][1]);
+    const struct values got = values_widened(&s),
+                        want = values_between(cases[i][2], cases[i][3]);
+    assert_same(&got, &want);
+  }
+}
+
 int main(void) {
   const struct CMUnitTest tests[] = {
-      cmocka_unit_test(test_parts), cmocka_unit_test(test_between), cmocka_unit_test(test_cut),
-      cmocka_unit_test(test_operators), cmocka_unit_test(test_large_sums)};
+      cmocka_unit_test(test_parts),      cmocka_unit_test(test_between),
+      cmocka_unit_test(test_cut),        cmocka_unit_test(test_operators),
+      cmocka_unit_test(test_large_sums), cmocka_unit_test(test_widened)};
   return cmocka_run_group_tests(tests, NULL, NULL);
 }
