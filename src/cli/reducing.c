@@ -23,16 +23,15 @@ static const struct reduction_kind *automatic(void) {
   return reduction_kinds[i];
 }
 
-static const struct reduction_kind *by_name(const char *name, size_t length) {
-  for (uint32_t i = 0; reduction_kinds[i] != NULL; i++)
-    if (strlen(reduction_kinds[i]->name) == length &&
-        memcmp(reduction_kinds[i]->name, name, length) == 0)
-      return reduction_kinds[i];
-  return NULL;
-}
-
 static bool is_word(const char *word, size_t length, const char *name) {
   return length == strlen(name) && memcmp(word, name, length) == 0;
+}
+
+static const struct reduction_kind *by_name(const char *name, size_t length) {
+  for (uint32_t i = 0; reduction_kinds[i] != NULL; i++)
+    if (is_word(name, length, reduction_kinds[i]->name))
+      return reduction_kinds[i];
+  return NULL;
 }
 
 /* "always", or the name of the one grade that is always tried. */
@@ -117,11 +116,14 @@ static const char *read_kind(struct loaded *l, const char *word, const char *end
   if (kind->most > 0)
     return arena_printf(l->arena, "--reduce %.*s: write %s:N, with N from %u to %u", shown,
                         word, kind->name, kind->least, kind->most);
+  if (kind->traits & REDUCTION_CHOOSES)
+    return arena_printf(l->arena,
+                        "--reduce %.*s: there can only be :always, :alone, :chosen or "
+                        ":stubborn after %s: use one of these",
+                        shown, word, kind->name);
   return arena_printf(l->arena, "--reduce %.*s: %s after %s: leave it out", shown, word,
                       kind->traits & REDUCTION_LOSES ? "there can only be :force"
-                      : kind->traits & REDUCTION_CHOOSES
-                          ? "there can only be :always, :alone, :chosen or :stubborn"
-                          : "there is nothing to be said",
+                                                     : "there is nothing to be said",
                       kind->name);
 }
 

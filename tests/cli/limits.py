@@ -67,6 +67,12 @@ def check_a_first_search_leaves_time_for_the_second(t):
         assert not first["complete"] and first["seconds"] < 1.9, (way, first)
 
 
+def check_a_first_search_has_all_the_time_before_a_checkpoint(t):
+    t.file("m.dve", ENDLESS)
+    got = t.check("--forget", "in-degree", "--checkpoint", "saved", "--time", "1", "m.dve", status=3)
+    assert got["states"]["visited"] < got["first_pass"]["visited"] / 4, got
+
+
 def check_memory_limit(t):
     t.file("m.dve", MIXED)
     answer = t.check("--memory", "40M" if t.is_sanitized() else "20M", "m.dve", status=3)  # a sanitizer takes over 20M itself

@@ -211,6 +211,7 @@ def check_forgetting_refused(t):
             (["--reduce", "por,sleep:1", "--order", "dfs", "--forget", "in-degree"], "leave out --forget, or use"),
             (["--reduce", "por,edge-lean:force"], "--reduce edge-lean never loses a state"),
             (["--reduce", "sleep:1,por:force", "--order", "dfs"], "there can only be :always, :alone, :chosen or :stubborn after por"),
+            (["--reduce", "por:x"], ":stubborn after por: use one of these"),
             (["--ltl", "[] <> x < 3", "--reduce", "por,edge-lean"], "leaves out events, and a cycle may need one"),
             (["--forget", "cache", "--allow-lossy"], "without --forget"),
             (["--forget", "sweep-line", "--progress", "x", "--allow-lossy"], "without --forget"),

@@ -40,7 +40,9 @@ struct search_options first_options(const struct search_options *options) {
   first.visit = NULL;
   first.parents = false;
   first.growth = NULL;
-  first.limit.seconds /= 2;
+  if (options->checkpoint.write ==
+      NULL) /* one that is cut short leaves no file to go on from */
+    first.limit.seconds /= 2;
   return first;
 }
 

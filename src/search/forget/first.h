@@ -24,8 +24,7 @@ void first_done(struct first *, const struct search_result *);
 void first_end(struct first *);
 
 /* The options of a search that comes before one with these: it keeps hashes, and nothing else,
- * and has half of the time.
- */
+ * and has half of the time; all of it where checkpoints are written. */
 struct search_options first_options(const struct search_options *);
 /* Whether such a search saw everything: neither a limit nor an error ended it. */
 bool first_is_whole(const struct search_options *, const struct search_result *);
