@@ -101,7 +101,7 @@ struct forget_kind {
   /* A tree is kept from now on, of the states that are open. False if the budget is
    * exhausted. With FORGET_BACKWARD. */
   bool (*planted)(struct forget *, struct tdtree *);
-  /* The first events of an open state were fired: its node. Where a tree is kept, with
+  /* Events of an open state were fired: its node. Where a tree is kept, with
    * FORGET_BACKWARD. */
   void (*begun)(struct forget *, uint32_t node);
   /* The state that the store calls `ref` need not be kept for being open: its events were

@@ -41,7 +41,7 @@ static inline bool shortage_is_on(const struct shortage *s) {
 uint64_t shortage_bits(const struct shortage *, uint64_t node);
 /* A tree was made of what is open. */
 void shortage_note_open(struct shortage *);
-/* The first events of a state with this node were fired. */
+/* Events of a state with this node were fired. */
 void shortage_note_fired(struct shortage *, uint32_t node);
 
 /* Makes room for n states, or as many as can go; how many. */

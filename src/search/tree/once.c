@@ -19,10 +19,10 @@ static uint64_t look_up(struct tree *tree, const struct open *open) {
   return one->answer[0] == STORE_OLD ? one->ref[0] : STORE_NONE;
 }
 
-/* A state is fired in parts where not all of its successors fit. */
+/* A state is fired in parts where not all of its successors fit. The cursor has moved on by
+ * now and does not say which part is the first, so each is told of. */
 static void note_begun(struct tree *tree, const struct open *open) {
-  if ((tree->forget_kind->traits & FORGET_BACKWARD) && open_begins(open) &&
-      !open_is_noted(open))
+  if ((tree->forget_kind->traits & FORGET_BACKWARD) && !open_is_noted(open))
     tree->forget_kind->begun(tree->forget, tdtree_node(open->number));
 }
 
