@@ -196,12 +196,12 @@ def check_a_pilot_of_a_net(t):
 
 
 def check_automata_that_are_not_reached_again(t):
-    """The same examples as automata in DVE that shake hands: the philosophers keep exactly what their net does."""
+    """The same examples as automata in DVE that shake hands: no more are stored at a time than in the paper."""
     root = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
     for name, n, states, most, stay in (
-            ("forks", 3, 154, 78, 3), ("forks", 4, 832, 388, 4), ("forks", 5, 4474, 1990, 5), ("forks", 6, 24040, 10371, 6),
-            ("schedulers", 3, 33, 11, 0), ("schedulers", 5, 193, 47, 0), ("schedulers", 7, 1025, 206, 0), ("schedulers", 9, 5121, 822, 0),
-            ("schedulers", 11, 24577, 3274, 0)):
+            ("forks", 3, 154, 69, 3), ("forks", 4, 832, 370, 4), ("forks", 5, 4474, 1940, 5), ("forks", 6, 24040, 10171, 6),
+            ("schedulers", 3, 33, 11, 0), ("schedulers", 5, 193, 47, 0), ("schedulers", 7, 1025, 206, 0), ("schedulers", 9, 5121, 816, 0),
+            ("schedulers", 11, 24577, 3262, 0)):
         text = subprocess.run([sys.executable, root + "/models/automata.py", name, str(n)], capture_output=True, text=True, check=True).stdout
         t.file("m.dve", text)
         for order in ("bfs", "dfs", "bbfs:8", "random", "best:pseudo-root"):
