@@ -178,6 +178,8 @@ static bool judge_once(struct judge *j, const struct table *t,
     return false;
   if (f->forgetting.once && !chooses(options))
     return equal(j, "visited once", f->visited, t->n_states);
+  if ((traits & FORGET_BACKWARD) && f->visited > t->watch.n_expanded)
+    return fail(j, "a state is expanded twice");
   return (f->forgetting.once || !sure || fail(j, "states are expanded again")) &&
          (f->visited <= 2 * (uint64_t)t->n_states || fail(j, "states are expanded often"));
 }

@@ -2,14 +2,17 @@
 """--forget pseudo-root on real models, against the search that forgets nothing.
 
     once.py [--cairn PROGRAM] [--dve STATES] [--nets N] [--promela N] [--limits] [--orders LIST] [--time SECONDS]
-            [--pilot] [--seconds N] [--table FILE] [MODEL…]
+            [--pilot] [--reduce LIST] [--seconds N] [--table FILE] [MODEL…]
 
 All BEEM models of at most --dve states, the --nets smallest nets, and the --promela smallest models in Promela,
 each in every order: the states visited must be exactly those of the full search, each once; events, deadlocks and
 errors must be the same. --limits: then again with room for 50, 30 and 10 % of the most states that were stored;
 a search that ends must have the same verdict and at least as many visits and deadlocks, exactly as many if it did not go
 on as state caching; one that gives up must say why. Searches that take longer than --time (60) are counted as cut short, and what
-the program refuses by its words. --pilot: all with pseudo-root:pilot. --table adds a line for each search. Without the reference models (CAIRN_SHARED) all is
+the program refuses by its words. --pilot: all with pseudo-root:pilot.
+--reduce: both searches with these reductions and in the same order (so not in best:pseudo-root);
+with por take orders other than bfs and dfs, which choose
+otherwise where nothing is forgotten. --table adds a line for each search. Without the reference models (CAIRN_SHARED) all is
 skipped.
 """
 import argparse
@@ -99,6 +102,10 @@ class Run:
             return
         self.count["models"] += 1
         for order in self.args.orders.split():
+            if self.args.reduce:
+                plain = reference.ask(self.args, words, [*PLAIN, "--order", order])
+                if "verdict" not in plain:
+                    continue
             got = self.search(name, words, plain, order)
             for share in SHARES if self.args.limits and got is not None else ():
                 self.search(name, words, plain, order, max(got["states"]["peak_stored"] * share // 100, 2))
@@ -113,6 +120,7 @@ def main():
     parser.add_argument("--orders", default=ORDERS)
     parser.add_argument("--limits", action="store_true")
     parser.add_argument("--pilot", action="store_true")
+    parser.add_argument("--reduce")
     parser.add_argument("--time", type=int, default=60)
     parser.add_argument("--seconds", type=float)
     parser.add_argument("--table")
@@ -127,7 +135,7 @@ def main():
         if end is not None and time.monotonic() > end:
             run.count["models left out"] += 1
         else:
-            run.model(name, words)
+            run.model(name, words + (["--reduce", args.reduce] if args.reduce else []))
     for message, n in run.refused.items():
         print("refused %d times: %s" % (n, message))
     print(", ".join("%d %s" % (n, what) for what, n in sorted(run.count.items())))

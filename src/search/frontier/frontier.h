@@ -80,7 +80,8 @@ enum frontier_traits {
   FRONTIER_NUMBERED = 128, /* without a tree: open are the states from a certain number on */
   FRONTIER_MOVES = 256,    /* the states may move to another store meanwhile */
   FRONTIER_LEVELS = 512,   /* counts levels */
-  FRONTIER_COUNTED = 1024  /* goes by how many events are still to come to an open state */
+  FRONTIER_COUNTED = 1024, /* goes by how many events are still to come to an open state */
+  FRONTIER_PUTS_BACK = 2048 /* events for which there is no room are fired again later */
 };
 
 /* Hashes that may be prefetched, at most. */

@@ -7,6 +7,7 @@
 #include "search/tree/inside.h"
 
 #include "search/tree/distinct.h"
+#include "search/tree/unfired.h"
 
 /* One of that many parts of the budget: what a store takes, it never gives back. */
 enum { RESERVE = 8 };
@@ -173,6 +174,7 @@ void tree_close(struct search *s) {
   if (tree->forget != NULL)
     tree->forget_kind->close(tree->forget);
   budget_free(s->budget, BUDGET_OTHER, tree->distinct, DISTINCT_REGISTERS);
+  unfired_close(tree);
   if (tree->reserve > 0)
     budget_return(s->budget, BUDGET_OTHER, tree->reserve);
   if (tree->has_nodes)

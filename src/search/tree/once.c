@@ -9,6 +9,7 @@
 #include "search/tree/inside.h"
 
 #include "search/tree/distinct.h"
+#include "search/tree/unfired.h"
 
 /* The store's name of a state, where the order does not know it. */
 static uint64_t look_up(struct tree *tree, const struct open *open) {
@@ -49,6 +50,8 @@ static bool fired(void *context, const struct open *open, uint32_t from, bool mo
     tree->forget_kind->prefetch(tree->forget, rows->hash + from, rows->batch.n - from);
   if (open->number == STORE_NONE)
     return true;
+  if (tree->unfired != NULL && !more)
+    unfired_take_off(tree, open, from);
   if (tree_nodes(tree->worker->search) != NULL) {
     note_begun(tree, open);
     return more || !has_copies(tree) || closed(context, open->number);
@@ -77,6 +80,8 @@ static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32
     tree->worker->attention = true;
   if (put) {
     tree->forget_kind->answered(tree->forget, rows, from, to);
+    if (tree->unfired != NULL)
+      unfired_settle(tree, rows, from, to);
     return to;
   }
   for (uint32_t i = from; i < to; i++) /* mostly one run of old rows */
@@ -90,6 +95,8 @@ bool once_listen(struct tree *tree) {
   const struct search *s = w->search;
   bool nodes = tree_nodes(s) != NULL;
   tree->grafts = !nodes && due_may_graft(w);
+  if (!unfired_open(tree))
+    return false;
   w->met = (struct rows_met){met, tree, 0};
   unsigned hears = WATCH_FIRED | WATCH_ANSWERED | WATCH_LOOKED | (nodes ? WATCH_CLOSED : 0u);
   watches_add(&w->watches, (struct watch){.hears = hears,

@@ -28,6 +28,8 @@ struct tree {
   uint8_t *distinct;     /* of searches that forget: see distinct.h */
   uint64_t reserve;      /* bytes kept back for the tree and the open states */
   uint64_t most_stored;  /* states at a time; UINT64_MAX: no limit */
+
+  struct unfired *unfired; /* events that were counted and are left out; or NULL */
 };
 
 /* Decides whether there is to be one, and opens it. False if the budget is exhausted. */

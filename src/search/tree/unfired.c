@@ -1,0 +1,128 @@
+/* unfired.c - events that a reduction leaves out are taken off the counters of their targets.
+ *
+ * Going backward counts all events that lead to a state. Which of them will be left out is not
+ * known then, but it is when the state that they lead from is expanded. So their targets are
+ * made then, and looked up. Nothing is stored or checked for them. An event is taken off if its
+ * target is stored, or is among the rows that the order has gathered and is stored with them.
+ * Any other one stays counted, which only keeps a state.
+ *
+ * A state is expanded once, so each event is taken off once at most: as fired, or as one that
+ * never will be. A counter is thus never less than the events still to come, and no state is
+ * visited twice (docs/pseudo-root.md).
+ *
+ * Nothing here is saved: an order that gathers rows has none when a checkpoint is written.
+ */
+#include "search/tree/unfired.h"
+
+#include "search/fire.h"
+
+#include "base/bits.h"
+
+enum { GATHERED = 256 }; /* rows among which a target is looked for */
+
+struct unfired {
+  struct rows rows;
+  uint32_t owed[GATHERED]; /* by gathered row: events to its state that were left out */
+  uint32_t words;
+  uint64_t fired[]; /* actions that are not left out */
+};
+
+static size_t size_of(uint32_t words) {
+  return sizeof(struct unfired) + words * sizeof(uint64_t);
+}
+
+/* Of a state that is taken up again a choice holds no longer: what was left out may come. */
+static bool is_final(const struct worker *w, const struct reduction_kind *kind) {
+  return !(kind->traits & REDUCTION_CHOOSES) || !(w->order->traits & FRONTIER_PUTS_BACK);
+}
+
+bool unfired_open(struct tree *tree) {
+  const struct search *s = tree->worker->search;
+  const struct reduction_kind *kind = s->options->reduce.kind;
+  if (tree->unfired != NULL || !(tree->forget_kind->traits & FORGET_BACKWARD) || kind == NULL ||
+      !is_final(tree->worker, kind))
+    return true;
+  const uint32_t words = BITS_WORDS(s->shape->n_actions);
+  struct unfired *u = tree->unfired = budget_alloc(s->budget, BUDGET_OTHER, size_of(words));
+  if (u == NULL)
+    return false;
+  u->words = words;
+  return rows_open(&u->rows, s->shape, s->budget, rows_events(s->shape));
+}
+
+void unfired_close(struct tree *tree) {
+  struct budget *budget = tree->worker->search->budget;
+  struct unfired *u = tree->unfired;
+  if (u == NULL)
+    return;
+  if (u->rows.bytes > 0)
+    rows_close(&u->rows, budget);
+  budget_free(budget, BUDGET_OTHER, u, size_of(u->words));
+}
+
+/* Sets u->fired; false if that is all actions. What was chosen is fired in one part. */
+static bool note_fired(struct unfired *u, const struct worker *w, const struct open *open,
+                       uint32_t from) {
+  const struct ts_batch *batch = &open->into->batch;
+  if (w->chooses && from < batch->n && open_is_of_few(&batch->edge[from])) {
+    memset(u->fired, 0, u->words * sizeof *u->fired);
+    for (uint32_t i = from; i < batch->n; i++)
+      bits_set(u->fired, batch->edge[i].event.action);
+    return true;
+  }
+  const uint64_t *skip = worker_skip(w, open);
+  uint64_t any = 0;
+  for (uint32_t i = 0; skip != NULL && i < u->words; i++) {
+    u->fired[i] = ~skip[i];
+    any |= skip[i];
+  }
+  return any != 0;
+}
+
+/* The target in row i is not stored. The first n gathered rows are of states that were fired
+ * before, and all will be put. */
+static void owe(struct unfired *u, uint32_t i, const struct rows *gathered, uint32_t n) {
+  const uint32_t length = u->rows.batch.edge[i].length;
+  for (uint32_t k = 0; k < n && k < GATHERED; k++)
+    if (gathered->hash[k] == u->rows.hash[i] && gathered->batch.edge[k].length == length &&
+        memcmp(rows_at(gathered, k), rows_at(&u->rows, i), length) == 0) {
+      u->owed[k]++;
+      return;
+    }
+}
+
+void unfired_take_off(struct tree *tree, const struct open *open, uint32_t from) {
+  const struct worker *w = tree->worker;
+  const struct ts *ts = w->search->ts;
+  struct unfired *u = tree->unfired;
+  struct rows *rows = &u->rows;
+  struct ts_event cursor = {0, 0};
+  if (open_is_noted(open) || w->figures.forgetting.caches || !note_fired(u, w, open, from))
+    return;
+  rows->batch.tick = open->into->batch.tick;
+  rows->batch.context = open->into->batch.context;
+  for (int32_t left = 1; left == 1;) {
+    rows->batch.n = 0;
+    left =
+        ts_code(ts)->successors(ts, open->row, open->length, &cursor, u->fired, &rows->batch);
+    if (left == 2 || rows->batch.n == 0)
+      return;
+    worker_find(w, rows, open->row, open->length);
+    for (uint32_t i = 0; i < rows->batch.n; i++)
+      if (rows->answer[i] == STORE_OLD)
+        tree->forget_kind->answered(tree->forget, rows, i, i + 1);
+      else
+        owe(u, i, open->into, from);
+  }
+}
+
+void unfired_settle(struct tree *tree, const struct rows *rows, uint32_t from, uint32_t to) {
+  struct unfired *u = tree->unfired;
+  for (uint32_t i = from; i < to && i < GATHERED; i++)
+    for (; u->owed[i] > 0; u->owed[i]--) {
+      u->rows.answer[0] = STORE_OLD;
+      u->rows.ref[0] = rows->ref[i];
+      u->rows.hash[0] = rows->hash[i];
+      tree->forget_kind->answered(tree->forget, &u->rows, 0, 1);
+    }
+}
