@@ -237,6 +237,8 @@ void worker_begin_clock(struct worker *);
 void worker_check_limits(struct worker *);
 /* A call of the model's own code lasts: whether it is to be ended. */
 bool worker_asks_to_stop(void *worker);
+/* The tick of a batch, called within events of many steps. */
+int32_t worker_tick(void *worker);
 /* Brings all figures of the result up to date. */
 void search_report(struct search *);
 

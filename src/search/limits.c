@@ -96,3 +96,9 @@ bool worker_asks_to_stop(void *worker) {
   w->is_cut = w->search->stop;
   return w->is_cut;
 }
+
+int32_t worker_tick(void *worker) {
+  struct worker *w = worker;
+  worker_check_limits(w);
+  return w->search->stop;
+}

@@ -5,13 +5,6 @@
 
 #include "ts/patch.h"
 
-/* Called within events of many steps. */
-static int32_t tick(void *context) {
-  struct worker *w = context;
-  worker_check_limits(w);
-  return w->search->stop;
-}
-
 /* Called where an order finds no memory. */
 static bool relieve(void *context) {
   return worker_relieve(context);
@@ -37,7 +30,7 @@ bool worker_open_order(struct worker *w, bool begun) {
       .truncated = result->truncated,
       .reached = result->reached,
       .endless = result->endless,
-      .tick = tick,
+      .tick = worker_tick,
       .relieve = relieve,
       .context = w,
       .figures = &w->figures,

@@ -208,6 +208,7 @@ def check_automata_that_are_not_reached_again(t):
             s = t.check("m.dve", "--property", "safety", "--forget", "pseudo-root", "--order", order)["states"]
             assert (s["visited"], s["revisited"], s["kept_unreached"], s["kept_full"]) == (states, 0, stay, 0), (name, n, order, s)
             assert s["peak_stored"] <= most or order != "bfs", (name, n, s["peak_stored"])
+            assert s["peak_stored"] <= 8300 or order != "best:pseudo-root", (name, n, s["peak_stored"])
 
 
 def check_an_element_that_a_location_does_not_allow(t):

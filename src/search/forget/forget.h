@@ -42,6 +42,8 @@ struct forget_config {
   struct frontier *const *frontier;
   struct search_figures *figures; /* kept by the loop; what is forgotten is taken from
                                    * stored */
+  int32_t (*tick)(void *context); /* for batches that it fires into */
+  void *context;
 };
 
 struct forget;

@@ -23,6 +23,7 @@
  * open states, the node of the state follows in the store. What happens where memory is short:
  * shortage.c.
  */
+#include "search/forget/gain.h"
 #include "search/forget/once.h"
 #include "search/forget/shortage.h"
 
@@ -39,9 +40,10 @@ struct forget {
   uint64_t *initial; /* finished hashes of the initial states, if there are several; or NULL */
   uint64_t full;     /* the largest counter, which does not change */
   uint32_t shift;    /* of the node, above the counter */
-  bool counted;      /* the order wants to know counters of open states */
+  bool counted;      /* the order wants to know what open states gain */
   uint64_t n_full;   /* states of full counters */
   uint8_t in_vain[ACTIONS]; /* such states; above PATIENCE: and those not asked about since */
+  struct gain gain;         /* if counted */
 };
 
 enum { CLOSED = SHORTAGE_CLOSED, ONE = 1 << SHORTAGE_SHIFT, NODE_BITS = 32 };
@@ -68,6 +70,7 @@ static void close_it(struct forget *f) {
   struct budget *budget = f->once.config.budget;
   if (f->initial != NULL)
     budget_free(budget, BUDGET_STORE, f->initial, initial_bytes(f));
+  gain_end(&f->gain);
   shortage_end(&f->shortage);
   once_end(&f->once);
   budget_free(budget, BUDGET_STORE, f, sizeof *f);
@@ -99,6 +102,7 @@ static struct forget *open_it(const struct forget_config *config) {
   f->shift = SHORTAGE_SHIFT + bits;
   f->counted = is_counted(config->order);
   if (once_begin(&f->once, config) && note_initial(f) &&
+      (!f->counted || gain_begin(&f->gain, &f->once, f->full)) &&
       shortage_begin(&f->shortage, &f->once, f->full))
     return f;
   close_it(f);
@@ -107,12 +111,6 @@ static struct forget *open_it(const struct forget_config *config) {
 
 static uint64_t counter_of(const struct forget *f, uint64_t bits) {
   return bits / ONE & f->full;
-}
-
-/* The order is told of the counter of an open state. */
-static void tell(const struct forget *f, uint64_t node, uint64_t counter) {
-  const struct forget_config *config = &f->once.config;
-  config->order->counted(*config->frontier, tdtree_node(node), (uint32_t)counter);
 }
 
 /* How many events lead to a new state, row i; TS_NONE: that is not known. Numbers that are too
@@ -142,10 +140,8 @@ static void begin_counting(struct forget *f, const struct rows *rows, uint32_t i
   const uint64_t counter = count(f, rows, i);
   uint64_t bits = ONE * counter | shortage_bits(&f->shortage, rows->number[i]);
   f->n_full += counter == f->full;
-  if (f->counted && rows->number[i] != STORE_NONE) {
+  if (f->counted && rows->number[i] != STORE_NONE)
     bits |= rows->number[i] << f->shift;
-    tell(f, rows->number[i], counter);
-  }
   once_set_bits(&f->once, rows->ref[i], bits);
 }
 
@@ -161,8 +157,6 @@ static void take_off(struct forget *f, uint64_t ref, uint64_t hash) {
     once_forget(&f->once, ref, hash);
   } else {
     once_set_bits(&f->once, ref, bits - ONE);
-    if (f->counted && !(bits & CLOSED))
-      tell(f, bits >> f->shift, counter - 1);
   }
 }
 
@@ -185,6 +179,8 @@ static void met(struct forget *f, struct rows *rows, uint32_t from, uint32_t to)
 }
 
 static void closed(struct forget *f, uint64_t ref, const uint8_t *row, uint32_t length) {
+  if (f->counted)
+    gain_closed(&f->gain, ref);
   uint64_t bits = once_bits(&f->once, ref);
   if (counter_of(f, bits) == 0 && !shortage_is_on(&f->shortage))
     once_forget(&f->once, ref, once_hash(&f->once, ref, row, length));

@@ -80,7 +80,7 @@ enum frontier_traits {
   FRONTIER_NUMBERED = 128, /* without a tree: open are the states from a certain number on */
   FRONTIER_MOVES = 256,    /* the states may move to another store meanwhile */
   FRONTIER_LEVELS = 512,   /* counts levels */
-  FRONTIER_COUNTED = 1024, /* goes by how many events are still to come to an open state */
+  FRONTIER_COUNTED = 1024, /* goes by the counters that an open state completes */
   FRONTIER_PUTS_BACK = 2048 /* events for which there is no room are fired again later */
 };
 
@@ -140,9 +140,9 @@ struct frontier_kind {
    * NULL. With FRONTIER_PATH. */
   uint64_t (*path)(const struct frontier *, struct ts_event *event);
 
-  /* That many events are still to come to this node, which is open or will be when its row is
-   * settled. With FRONTIER_COUNTED. */
-  void (*counted)(struct frontier *, uint32_t node, uint32_t left);
+  /* Expanding this node, which waits, gains so much more than was said so far, which is 0 at
+   * first (forget/gain.c). With FRONTIER_COUNTED. */
+  void (*counted)(struct frontier *, uint32_t node, int32_t more);
 
   /* With FRONTIER_MOVES, these four. Bytes that `move` to a store of this kind would take
    * now. */

@@ -146,8 +146,8 @@ bool priority_add(struct frontier *f, uint32_t node) {
   return enter(f, node, f->row, length);
 }
 
-void priority_counted(struct frontier *f, uint32_t node, uint32_t left) {
-  buckets_set(&f->buckets, node, left);
+void priority_counted(struct frontier *f, uint32_t node, int32_t more) {
+  buckets_move(&f->buckets, node, -more);
 }
 
 bool priority_rests(const struct frontier *f) {

@@ -16,7 +16,7 @@ bool priority_settled(struct frontier *, const struct open_range *);
 bool priority_next(struct frontier *, struct open *);
 bool priority_push(struct frontier *, const struct open *, uint32_t from, bool done);
 bool priority_add(struct frontier *, uint32_t node);
-void priority_counted(struct frontier *, uint32_t node, uint32_t left);
+void priority_counted(struct frontier *, uint32_t node, int32_t more);
 bool priority_rests(const struct frontier *);
 bool priority_pass(struct frontier *, struct sink *);
 void priority_report(const struct frontier *, struct search_figures *);

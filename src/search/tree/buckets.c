@@ -31,48 +31,55 @@ static bool reach(struct buckets *b, uint32_t node) {
   return true;
 }
 
+static int32_t within(int32_t n, int32_t least, int32_t most) {
+  return n < least ? least : n > most ? most : n;
+}
+
+static uint32_t list_of(const struct bucket_link *at) {
+  return (uint32_t)within(at->number + BUCKETS / 2, 0, BUCKETS - 1);
+}
+
 static void link_last(struct buckets *b, uint32_t node) {
   struct bucket_link *at = &b->at[node];
+  const uint32_t list = list_of(at);
   at->next = TDTREE_NONE;
-  at->before = b->last[at->number];
+  at->before = b->last[list];
   if (at->before != TDTREE_NONE)
     b->at[at->before].next = node;
   else
-    b->first[at->number] = node;
-  b->last[at->number] = node;
-  b->any |= UINT64_C(1) << at->number;
+    b->first[list] = node;
+  b->last[list] = node;
+  b->any |= UINT64_C(1) << list;
 }
 
 static void unlink_it(struct buckets *b, uint32_t node) {
   const struct bucket_link *at = &b->at[node];
+  const uint32_t list = list_of(at);
   if (at->before == TDTREE_NONE)
-    b->first[at->number] = at->next;
+    b->first[list] = at->next;
   else
     b->at[at->before].next = at->next;
   if (at->next != TDTREE_NONE)
     b->at[at->next].before = at->before;
   else
-    b->last[at->number] = at->before;
-  if (b->first[at->number] == TDTREE_NONE)
-    b->any &= ~(UINT64_C(1) << at->number);
+    b->last[list] = at->before;
+  if (b->first[list] == TDTREE_NONE)
+    b->any &= ~(UINT64_C(1) << list);
 }
 
-void buckets_set(struct buckets *b, uint32_t node, uint32_t number) {
-  if (!reach(b, node))
-    return; /* when it is added, memory has run out again */
-  struct bucket_link *at = &b->at[node];
-  uint8_t to = (uint8_t)(number < BUCKETS ? number : BUCKETS - 1);
-  if (at->waits)
-    unlink_it(b, node);
-  at->number = to;
-  if (at->waits)
-    link_last(b, node);
+void buckets_move(struct buckets *b, uint32_t node, int32_t by) {
+  if (node >= b->room || !b->at[node].waits)
+    return; /* there was no memory to add it */
+  unlink_it(b, node);
+  b->at[node].number = (int16_t)within(b->at[node].number + by, INT16_MIN, INT16_MAX);
+  link_last(b, node);
 }
 
 bool buckets_add(struct buckets *b, uint32_t node) {
   if (!reach(b, node))
     return false;
   b->at[node].waits = true;
+  b->at[node].number = 0;
   link_last(b, node);
   b->n++;
   return true;

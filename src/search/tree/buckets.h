@@ -12,11 +12,11 @@
 
 #include <stdbool.h>
 
-enum { BUCKETS = 64 }; /* larger numbers go to the last one */
+enum { BUCKETS = 64 }; /* for the numbers around 0; others go to the first and the last one */
 
 struct bucket_link {
   uint32_t next, before; /* in its list; TDTREE_NONE: none */
-  uint8_t number;
+  int16_t number;
   bool waits; /* it is in a list */
 };
 
@@ -32,11 +32,10 @@ struct buckets {
 void buckets_init(struct buckets *, struct budget *);
 void buckets_free(struct buckets *);
 
-/* The number of a node, whether it waits or will be added; until it is set it is that of the
- * node that had this name before, or 0. */
-void buckets_set(struct buckets *, uint32_t node, uint32_t number);
+/* Adds to the number of a node, if it waits. */
+void buckets_move(struct buckets *, uint32_t node, int32_t by);
 
-/* False if the budget is exhausted. */
+/* With the number 0. False if the budget is exhausted. */
 bool buckets_add(struct buckets *, uint32_t node);
 
 /* Takes the first one; there must be one. */

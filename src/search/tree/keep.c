@@ -124,7 +124,9 @@ bool tree_begin_forgetting(struct tree *tree) {
                                  .seed = options->seed,
                                  .order = tree->worker->order,
                                  .frontier = &tree->worker->frontier,
-                                 .figures = &tree->worker->figures};
+                                 .figures = &tree->worker->figures,
+                                 .tick = worker_tick,
+                                 .context = tree->worker};
   tree->forget = tree->forget_kind->open(&config);
   tree->distinct = budget_alloc(s->budget, BUDGET_OTHER, DISTINCT_REGISTERS);
   if (tree->forget == NULL || tree->distinct == NULL)

@@ -1,0 +1,163 @@
+/* gain.c - what expanding an open state does for memory.
+ *
+ * It completes the counter of each closed state that waits for its event alone, and that state
+ * goes. It goes itself if its own counter is 0. And each successor that is not stored takes
+ * room. By completed counters alone the search runs ahead and opens more than it lets go
+ * (docs/pseudo-root.md), so the gain is GOES for each state that goes, less COMES for each that
+ * comes.
+ *
+ * The gain is found from its successors when a state is new. Later it only rises: when its
+ * counter comes to 0, when another state stores one of its successors, and when a closed one
+ * has one event left. The last two are told by going backward. So each state costs two more
+ * lists of successors and at most two of predecessors, however many are open.
+ *
+ * Only the order depends on it, so it need not be exact: it knows of no reduction, takes one
+ * batch of a long list, and begins at 0 for an initial state.
+ */
+#include "search/forget/gain.h"
+
+#include "search/forget/shortage.h"
+#include "search/frontier/frontier.h"
+
+#include "base/bits.h"
+
+enum { GOES = 2, COMES = 1 };
+enum { AROUND = 128 }; /* rows */
+
+static bool open_rows(struct rows *rows, const struct forget_config *config, uint32_t n) {
+  if (!rows_open(rows, config->shape, config->budget, n))
+    return false;
+  rows->batch.tick = config->tick;
+  rows->batch.context = config->context;
+  return true;
+}
+
+bool gain_begin(struct gain *g, const struct once *once, uint64_t full) {
+  const struct forget_config *config = &once->config;
+  *g = (struct gain){.once = once, .full = full};
+  return open_rows(&g->after, config, rows_events(config->shape)) &&
+         open_rows(&g->around, config, AROUND);
+}
+
+void gain_end(struct gain *g) {
+  if (g->after.bytes > 0)
+    rows_close(&g->after, g->once->config.budget);
+  if (g->around.bytes > 0)
+    rows_close(&g->around, g->once->config.budget);
+}
+
+static uint64_t counter_of(const struct gain *g, uint64_t bits) {
+  return bits >> SHORTAGE_SHIFT & g->full;
+}
+
+static uint32_t node_of(const struct gain *g, uint64_t bits) {
+  return tdtree_node(bits >> (SHORTAGE_SHIFT + bits_count(g->full)));
+}
+
+static bool waits_for_one(const struct gain *g, uint64_t bits) {
+  return (bits & SHORTAGE_CLOSED) && counter_of(g, bits) == 1;
+}
+
+/* Whether an open state was found by the one that was closed. */
+static bool is_new(const struct gain *g, uint64_t bits) {
+  return tdtree_at(g->once->config.tree, node_of(g, bits))->pred == g->node;
+}
+
+static void add(const struct gain *g, uint64_t bits, int32_t more) {
+  const struct forget_config *config = &g->once->config;
+  config->order->counted(*config->frontier, node_of(g, bits), more);
+}
+
+/* Looks up the states among the rows, of which the model has said `left`. */
+static void find(const struct gain *g, struct rows *rows, int32_t left) {
+  const struct forget_config *config = &g->once->config;
+  uint32_t n = 0;
+  for (uint32_t i = 0; left <= 1 && i < rows->batch.n; i++)
+    if (rows->batch.edge[i].kind != TS_MODEL_ERROR) {
+      rows->hash[i] =
+          once_hash(g->once, STORE_NONE, rows_at(rows, i), rows->batch.edge[i].length);
+      rows_move(rows, n++, i);
+    }
+  rows->batch.n = n;
+  config->store_kind->find(config->work, rows, 0, n);
+}
+
+/* The open states before this one gain more; but for new ones, which see that themselves. */
+static void credit(struct gain *g, const uint8_t *row, uint32_t length, int32_t more) {
+  const struct ts *ts = g->once->config.ts;
+  struct rows *rows = &g->around;
+  struct ts_event cursor = {0, 0};
+  if (ts_code(ts)->predecessors == NULL)
+    return;
+  rows->batch.n = 0;
+  find(g, rows, ts_code(ts)->predecessors(ts, row, length, &cursor, &rows->batch));
+  for (uint32_t i = 0; i < rows->batch.n; i++) {
+    if (rows->answer[i] != STORE_OLD)
+      continue;
+    const uint64_t bits = once_bits(g->once, rows->ref[i]);
+    if (!(bits & SHORTAGE_CLOSED) && !is_new(g, bits))
+      add(g, bits, more);
+  }
+}
+
+/* What a state gains by its successors. */
+static int32_t look_ahead(struct gain *g, const uint8_t *row, uint32_t length) {
+  const struct ts *ts = g->once->config.ts;
+  struct rows *rows = &g->around;
+  struct ts_event cursor = {0, 0};
+  int32_t gain = 0;
+  rows->batch.n = 0;
+  find(g, rows, ts_code(ts)->successors(ts, row, length, &cursor, NULL, &rows->batch));
+  for (uint32_t i = 0; i < rows->batch.n; i++)
+    if (rows->answer[i] != STORE_OLD)
+      gain -= COMES;
+    else if (waits_for_one(g, once_bits(g->once, rows->ref[i])))
+      gain += GOES;
+  return gain;
+}
+
+/* A stored state is new, or was closed, or its counter has fallen. */
+static void changed(struct gain *g, uint64_t ref, const uint8_t *row, uint32_t length) {
+  const uint64_t bits = once_bits(g->once, ref), counter = counter_of(g, bits);
+  if (waits_for_one(g, bits))
+    credit(g, row, length, GOES);
+  if (bits & SHORTAGE_CLOSED)
+    return;
+  if (counter == 0)
+    add(g, bits, GOES);
+  if (!is_new(g, bits))
+    return;
+  if (counter > 0 && counter < g->full)
+    credit(g, row, length, COMES);
+  add(g, bits, look_ahead(g, row, length));
+}
+
+static bool is_repeated(const struct rows *rows, uint32_t i) {
+  for (uint32_t k = 0; k < i; k++)
+    if (rows->ref[k] == rows->ref[i])
+      return true;
+  return false;
+}
+
+/* The successors are made again: when their events came, the store was in the midst of putting
+ * them, and could not be asked about others. */
+void gain_closed(struct gain *g, uint64_t ref) {
+  const struct forget_config *config = &g->once->config;
+  const struct ts *ts = config->ts;
+  struct rows *rows = &g->after;
+  struct ts_event cursor = {0, 0};
+  uint8_t *row = g->once->row;
+  const uint32_t length = config->store_kind->get(config->work, ref, row);
+  const uint64_t bits = once_bits(g->once, ref);
+  once_set_bits(g->once, ref, bits | SHORTAGE_CLOSED);
+  g->node = node_of(g, bits);
+  changed(g, ref, row, length);
+  for (int32_t left = 1; left == 1;) {
+    rows->batch.n = 0;
+    left = ts_code(ts)->successors(ts, row, length, &cursor, NULL, &rows->batch);
+    find(g, rows, left);
+    for (uint32_t i = 0; i < rows->batch.n; i++)
+      if (rows->answer[i] == STORE_OLD && rows->ref[i] != ref && !is_repeated(rows, i))
+        changed(g, rows->ref[i], rows_at(rows, i), rows->batch.edge[i].length);
+  }
+}
