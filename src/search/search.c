@@ -79,7 +79,7 @@ static bool open_parts(struct search *s) {
   if (!open_notes(s) || (resume != NULL && !search_pass_head(s, resume)))
     return false;
   s->hash = hash_open(s->shape, s->options->seed, s->budget);
-  if (s->hash == NULL || !open_store(s) || !worker_open_walk(w) || !tree_open(w))
+  if (s->hash == NULL || !open_store(s) || !worker_open_walk(w) || !tree_open(w, worker_tick))
     return false;
   if (s->options->reduce.kind != NULL && !worker_open_reduction(w))
     return false;

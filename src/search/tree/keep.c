@@ -125,7 +125,7 @@ bool tree_begin_forgetting(struct tree *tree) {
                                  .order = tree->worker->order,
                                  .frontier = &tree->worker->frontier,
                                  .figures = &tree->worker->figures,
-                                 .tick = worker_tick,
+                                 .tick = tree->tick,
                                  .context = tree->worker};
   tree->forget = tree->forget_kind->open(&config);
   tree->distinct = budget_alloc(s->budget, BUDGET_OTHER, DISTINCT_REGISTERS);

@@ -29,11 +29,12 @@ struct tree {
   uint64_t reserve;      /* bytes kept back for the tree and the open states */
   uint64_t most_stored;  /* states at a time; UINT64_MAX: no limit */
 
-  struct unfired *unfired; /* events that were counted and are left out; or NULL */
+  struct unfired *unfired;       /* events that were counted and are left out; or NULL */
+  int32_t (*tick)(void *worker); /* for whoever forgets, if it fires events */
 };
 
 /* Decides whether there is to be one, and opens it. False if the budget is exhausted. */
-bool tree_open(struct worker *);
+bool tree_open(struct worker *, int32_t (*tick)(void *worker));
 void tree_close(struct search *);
 
 /* The nodes, for orders and ways of forgetting; NULL: there are none, or none yet. */

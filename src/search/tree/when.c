@@ -25,7 +25,7 @@ static bool is_needed(const struct worker *w) {
   return w->search->options->forget.kind != NULL || needs_nodes(w);
 }
 
-bool tree_open(struct worker *w) {
+bool tree_open(struct worker *w, int32_t (*tick)(void *worker)) {
   struct search *s = w->search;
   const struct search_options *options = s->options;
   if (!is_needed(w))
@@ -34,6 +34,7 @@ bool tree_open(struct worker *w) {
   if (tree == NULL)
     return false;
   tree->worker = w;
+  tree->tick = tick;
   tree->forget_kind = options->forget.kind;
   tree->most_stored = options->forget.cache_size > 0 ? options->forget.cache_size : UINT64_MAX;
   if (tree_forgets_once(w) && !needs_nodes(w))
