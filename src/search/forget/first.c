@@ -40,8 +40,8 @@ struct search_options first_options(const struct search_options *options) {
   first.visit = NULL;
   first.parents = false;
   first.growth = NULL;
-  if (options->checkpoint.write ==
-      NULL) /* one that is cut short leaves no file to go on from */
+  /* One that is cut short leaves no file to go on from. */
+  if (options->checkpoint.write == NULL)
     first.limit.seconds /= 2;
   return first;
 }
