@@ -53,6 +53,7 @@ ir_lib = static_library('ir', files(
   'undo_born.c',
   'undo_boxes.c',
   'undo_code.c',
+  'undo_common.c',
   'undo_forward.c',
   'undo_make.c',
   'undo_manner.c',

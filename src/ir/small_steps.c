@@ -112,7 +112,7 @@ struct small_steps small_steps_of(const struct ir_model *model,
     move_and_effects(&m, move);
     return m.steps;
   }
-  const bool buffered = edge->sync != IR_NO_SYNC;
+  const bool buffered = edge->sync != IR_NO_SYNC && !model->synchronous;
   if (buffered && !edge->late)
     operation(&m, edge);
   move_and_effects(&m, move);

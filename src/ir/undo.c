@@ -238,6 +238,10 @@ static void undo_action(struct walk *w, uint32_t action) {
     undo_last(w, action);
     return;
   }
+  if (a->n_moves == 0) {
+    undo_common(w, action);
+    return;
+  }
   for (uint32_t i = 1; i < a->n_moves; i++)
     if (holes_value(&w->row, a->move[i].process->location_slot) != (int32_t)a->move[i].edge->to)
       return;
@@ -412,7 +416,7 @@ bool undo_n_sources(const struct undo *u, const struct ts *ts, const uint8_t *st
                     uint32_t length, bool all, uint64_t *states, uint64_t *events) {
   struct room room;
   struct boxes boxes;
-  if (u->seats != NULL)
+  if (u->seats != NULL || u->model->synchronous)
     return false;
   struct walk w = walk_from(all ? u->all : u, ts, state, length, NULL, &room);
   boxes_open(&boxes, u->shape);
@@ -459,8 +463,11 @@ uint32_t undo_event(const struct undo *u, const struct ts *ts, const uint8_t *st
   if (u->seats != NULL)
     return undo_one(&w, &event);
   const struct ir_move *move = u->actions->at[event.action].move;
-  if (holes_value(&w.row, move->process->location_slot) != (int32_t)move->edge->to)
+  if (u->model->synchronous
+          ? move != NULL /* an edge never fires alone */
+          : holes_value(&w.row, move->process->location_slot) != (int32_t)move->edge->to)
     return 0;
+  w.only = &event;
   undo_action(&w, event.action);
   return w.cannot || w.row.spent || w.full ? TS_NONE : w.n == 0 ? 0 : length;
 }

@@ -4,8 +4,6 @@
 
 #include "base/bits.h"
 
-#include <string.h>
-
 bool undo_holds(struct walk *w, const struct ir_expr *e) {
   if (e == NULL)
     return true;
@@ -34,11 +32,8 @@ static bool guards_hold(struct walk *w) {
 }
 
 static void fire(struct walk *w) {
-  struct ts_edge edge = {0};
-  if (++w->tries > w->u->patience * w->u->patience * UNDO_MOST_TRIES) {
-    w->cannot = true;
+  if (!undo_may_fire(w))
     return;
-  }
   w->event = (struct ts_event){w->action, 0};
   if (w->u->seats != NULL) {
     undo_fire_seats(w);
@@ -49,10 +44,7 @@ static void fire(struct walk *w) {
       undo_found(w);
     return;
   }
-  memset(w->fired, 0, ts_stride(w->u->shape));
-  if (ts_fire(w->ts, w->row.at, w->length, (struct ts_event){w->action, 0}, &edge, w->fired) &&
-      edge.kind != TS_MODEL_ERROR && memcmp(w->fired, w->after, w->length) == 0)
-    undo_found(w);
+  undo_fire(w);
 }
 
 static bool may_have(const struct walk *w, uint32_t slot) {

@@ -82,6 +82,14 @@ static bool leads_here(const struct walk *w, const struct ts_edge *edge, const u
          memcmp(row, w->after, w->length) == 0;
 }
 
+void undo_fire(struct walk *w) {
+  struct ts_edge edge = {0};
+  memset(w->fired, 0, ts_stride(w->u->shape));
+  if (ts_fire(w->ts, w->row.at, w->before, w->event, &edge, w->fired) &&
+      leads_here(w, &edge, w->fired))
+    undo_found(w);
+}
+
 /* Each event of the action. */
 static void fire_long(struct walk *w) {
   struct ts_edge edge[UNDO_MOST_FIRED];
@@ -137,15 +145,11 @@ bool undo_is_new(struct walk *w, uint32_t what_for) {
 }
 
 void undo_fire_seats(struct walk *w) {
-  struct ts_edge edge = {0};
   w->before = length_of(w);
   if (w->u->seats->is_long[w->action]) {
     if (undo_is_new(w, w->action))
       fire_long(w);
     return;
   }
-  memset(w->fired, 0, ts_stride(w->u->shape));
-  if (ts_fire(w->ts, w->row.at, w->before, w->event, &edge, w->fired) &&
-      leads_here(w, &edge, w->fired))
-    undo_found(w);
+  undo_fire(w);
 }

@@ -4,8 +4,6 @@
 #include "ir/undo.h"
 
 static const char *why_not(const struct ir_model *m, const struct ts_shape *shape) {
-  if (m->synchronous)
-    return "all of its processes move at once";
   if (shape->n_slots > TS_MAX_BYTES)
     return "its states are too long";
   if (m->n_merged > 0)
@@ -45,12 +43,29 @@ static uint32_t leads_to(const struct undo *u, uint32_t action) {
   return move->edge->flags & IR_ENDS ? move->process->n_locations : move->edge->to;
 }
 
+/* Only the common step fires, and it may lead to each location of the first process. */
+static const uint32_t *sort_common(const struct undo *u, uint32_t *start) {
+  const struct ir_model *m = u->model;
+  const uint32_t n = u->first[m->n_processes];
+  uint32_t *order = ARENA_ARRAY(m->arena, n + (size_t)1, uint32_t), p = 0;
+  while (p + 1 < m->n_processes && m->process[p]->is_property)
+    p++;
+  for (uint32_t i = 0; i < n; i++) {
+    order[i] = u->actions->n - 1;
+    start[i + 1] = start[i] + (i >= u->first[p] && i < u->first[p + 1]);
+  }
+  return order;
+}
+
 /* The actions by where their first process is afterwards, but for those that are compiled:
  * where those of each location begin in the order that is given back. */
 static const uint32_t *sort_actions(const struct undo *u, const uint32_t **start) {
   const struct ir_model *m = u->model;
   const uint32_t n = u->first[m->n_processes];
   uint32_t *at = ARENA_ARRAY(m->arena, n + (size_t)2, uint32_t);
+  *start = at;
+  if (m->synchronous)
+    return sort_common(u, at);
   uint32_t *order = ARENA_ARRAY(m->arena, u->actions->n + (size_t)1, uint32_t);
   for (uint32_t i = 0; i < u->actions->n; i++) {
     at[u->first[u->actions->at[i].move->process->index] + leads_to(u, i) + 2] +=
@@ -62,7 +77,6 @@ static const uint32_t *sort_actions(const struct undo *u, const uint32_t **start
     if (!u->compiled[i])
       order[at[u->first[u->actions->at[i].move->process->index] + leads_to(u, i) + 1]++] = i;
   }
-  *start = at;
   return order;
 }
 
@@ -96,6 +110,26 @@ static const struct undo *of_types(const struct undo *u) {
   return all;
 }
 
+/* Of a model without instances. Bounds relate no two processes, so those of the edges alone
+ * hold also where all move at once; pairs do not, unless they were observed. */
+static void open_plain(struct undo *u, const struct ir_model *m,
+                       const struct ir_actions *actions) {
+  const struct ts_shape *shape = u->shape;
+  const struct ir_actions moving = {actions->n - m->synchronous, actions->at, actions->first};
+  struct small_steps *steps = ARENA_ARRAY(m->arena, actions->n + (size_t)1, struct small_steps);
+  for (uint32_t i = 0; i < moving.n; i++)
+    steps[i] = small_steps_of(m, &actions->at[i]);
+  u->model = m;
+  u->actions = actions;
+  u->steps = steps;
+  u->bounds =
+      bounds_find(m, &moving, shape, steps,
+                  m->assumed == NULL ? NULL : bounds_assumed(m->assumed, shape, m->arena));
+  if (!m->synchronous || m->assumed != NULL)
+    u->pairs = pairs_find(m, &moving, shape, steps, u->bounds, NULL);
+  u->is_plain = is_plain(m);
+}
+
 struct undo *ir_undo(const struct ir_model *m, const struct ir_actions *actions,
                      const struct ts_shape *shape, const char **why) {
   *why = why_not(m, shape);
@@ -107,20 +141,8 @@ struct undo *ir_undo(const struct ir_model *m, const struct ir_actions *actions,
     *why = "it has too many actions";
     return NULL;
   }
-  if (!m->has_instances) {
-    struct small_steps *steps =
-        ARENA_ARRAY(m->arena, actions->n + (size_t)1, struct small_steps);
-    for (uint32_t i = 0; i < actions->n; i++)
-      steps[i] = small_steps_of(m, &actions->at[i]);
-    u->model = m;
-    u->actions = actions;
-    u->steps = steps;
-    u->bounds =
-        bounds_find(m, actions, shape, steps,
-                    m->assumed == NULL ? NULL : bounds_assumed(m->assumed, shape, m->arena));
-    u->pairs = pairs_find(m, actions, shape, steps, u->bounds, NULL);
-    u->is_plain = is_plain(m);
-  }
+  if (!m->has_instances)
+    open_plain(u, m, actions);
   u->patience = 1;
   u->first = number_locations(u->model);
   u->compiled = ARENA_ARRAY(m->arena, u->actions->n + (size_t)1, bool);

@@ -75,7 +75,7 @@ static void cross_off(struct manner *m, uint32_t i) {
 }
 
 static void try_values(struct manner *m, uint64_t n) {
-  m->ways = n > 0 && m->ways > UINT64_MAX / n ? UINT64_MAX : m->ways * n;
+  m->ways = undo_times(m->ways, n);
   m->changes++;
 }
 
@@ -328,6 +328,8 @@ struct undo_manner undo_manner(const struct undo *u, uint32_t action) {
   struct hole hole[UNDO_MOST_TEMPORARIES];
   struct seen seen[UNDO_MOST_TEMPORARIES] = {{NEVER, 0}};
   struct manner m = {.u = u, .hole = hole, .seen = seen, .ways = 1};
+  if (u->actions->at[action].n_moves == 0)
+    return (struct undo_manner){UNDO_LIMITED, undo_common_ways(u)};
   if (steps->more || steps->n_temporaries > UNDO_MOST_TEMPORARIES ||
       leaves_messages(u, &u->actions->at[action]))
     return (struct undo_manner){UNDO_CANNOT, 0};

@@ -126,6 +126,24 @@ static inline bool undo_may_try(struct walk *w, const struct values *values) {
   return !w->cannot;
 }
 
+/* Whether one more row is to be tried; else it cannot be told. */
+static inline bool undo_may_fire(struct walk *w) {
+  w->cannot |= ++w->tries > w->u->patience * w->u->patience * UNDO_MOST_TRIES;
+  return !w->cannot;
+}
+
+/* Of numbers of ways; UINT64_MAX: that many, or more. */
+static inline uint64_t undo_times(uint64_t a, uint64_t b) {
+  return b > 0 && a > UINT64_MAX / b ? UINT64_MAX : a * b;
+}
+
+static inline uint64_t undo_plus(uint64_t a, uint64_t b) {
+  return a > UINT64_MAX - b ? UINT64_MAX : a + b;
+}
+
+/* The row is found if w->event leads from it to the state. */
+void undo_fire(struct walk *);
+
 /* All steps are undone: finds the rows that lead to the state. */
 void undo_begin(struct walk *);
 
@@ -145,6 +163,11 @@ bool undo_holds(struct walk *, const struct ir_expr *);
 uint32_t undo_next_hole(const struct walk *);
 /* Adds the row to w->boxes, with the values that its holes may have. */
 void undo_add_box(struct walk *);
+
+/* Undoes all events of the common step of a synchronous system; the row has no changes yet. */
+void undo_common(struct walk *, uint32_t action);
+/* The most rows that it fires, in whatever state. */
+uint64_t undo_common_ways(const struct undo *);
 
 /* ---- with instances ---------------------------------------------------------------- */
 

@@ -449,5 +449,5 @@ int main(int argc, char **argv) {
          " not; %" PRIu64 " events left out; %" PRIu64 " numbers by products\n",
          totals.models, totals.passed_over, totals.failed, totals.states, totals.events,
          totals.not_told, totals.counted_not_told, totals.left_out, totals.by_products);
-  return totals.failed > 0;
+  return totals.failed > 0 || totals.models == 0;
 }

@@ -3,5 +3,7 @@ back = executable('back', 'back.c', include_directories: include,
   link_with: [lang_lib, foreign_lib, native_lib, ir_lib, net_lib, ts_lib, base_lib], dependencies: external)
 test('backward from every state', python, args: [files('random_models.py'), '--back', back, '--count', '60'],
   suite: 'soundness', timeout: 240)
-test('backward from small models', back, args: files('alone.dve', 'failing.dve', 'full.dve', 'index.dve', 'never.dve', 'same.dve', 'turns.dve'),
+test('backward from common steps', python, args: [files('random_models.py'), '--back', back, '--kind', 'sync', '--count', '20', '--work', '50000'],
+  suite: 'soundness', timeout: 240)
+test('backward from small models', back, args: files('alone.dve', 'common.dve', 'failing.dve', 'full.dve', 'index.dve', 'never.dve', 'same.dve', 'turns.dve'),
   suite: 'soundness')

@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 """Random small models whose states are all gone backward from, against going forward (back.c).
 
-    random_models.py [--back PROGRAM] [--count N] [--seed N] [--keep FOLDER] [--seconds N]
+    random_models.py [--back PROGRAM] [--kind KIND] [--count N] [--seed N] [--work N] [--keep FOLDER] [--seconds N]
 
-Each seed is a model in DVE or a net. Variables are few, because all states over their types are listed: two
+Each seed is a model in DVE or a net; with --kind sync one whose processes move at once.
+Variables are few, because all states over their types are listed: two
 of eight bits, one of sixteen, or a channel of one or two messages; nets have few places, or few tokens.
 """
 import argparse
@@ -61,6 +62,19 @@ class Small(Maker):
         return re.sub(r"\{int\} c", "{byte} c", lines) if self.types != ["int"] else lines
 
 
+class Common(Small):
+    """All move at once, and write globals as often as where they do not."""
+
+    def __init__(self, seed):
+        super().__init__(seed)
+        self.channels = []
+        if not self.globals and not any(self.locals):
+            self.arrays = {"ga": 2}
+
+    def text(self):
+        return super().text().replace("system async", "system sync")
+
+
 def net(seed):
     """Tokens move within groups of places, sometimes get lost; now and then places fill up to what they have room for."""
     r = random.Random(seed)
@@ -83,11 +97,18 @@ def net(seed):
     return "".join(out) + "</page></net></pnml>\n"
 
 
+# The ending of the file and its text, by seed.
+KINDS = {"mixed": lambda seed: ("pnml", net(seed)) if seed % 3 == 0 else ("dve", Small(seed).text()),
+         "sync": lambda seed: ("dve", Common(seed).text())}
+
+
 def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("--back", default=os.path.join(ROOT, "build", "tests", "backward", "back"))
+    parser.add_argument("--kind", choices=KINDS, default="mixed")
     parser.add_argument("--count", type=int, default=60)
     parser.add_argument("--seed", type=int, default=1)
+    parser.add_argument("--work", default="4000000")
     parser.add_argument("--seconds", type=float)
     parser.add_argument("--keep")
     args = parser.parse_args()
@@ -99,10 +120,11 @@ def main():
                 break
             paths = []
             for seed in range(first, min(first + 100, args.seed + args.count)):
-                paths.append(os.path.join(folder, "%d.%s" % (seed, "pnml" if seed % 3 == 0 else "dve")))
+                ending, text = KINDS[args.kind](seed)
+                paths.append(os.path.join(folder, "%d.%s" % (seed, ending)))
                 with open(paths[-1], "w", encoding="ascii") as f:
-                    f.write(net(seed) if seed % 3 == 0 else Small(seed).text())
-            status |= subprocess.run([args.back, *paths], check=False).returncode
+                    f.write(text)
+            status |= subprocess.run([args.back, "-w", args.work, *paths], check=False).returncode
             for path in [] if args.keep else paths:
                 os.unlink(path)
     return 1 if status else 0

@@ -252,11 +252,8 @@ def check_what_goes_backward(t):
     t.run("check", "--forget", "pseudo-root", "--property", "safety", "--max-states", "50", "claim.dve", status=3)
     undone = [a["undone"] for a in info["actions"]]
     assert undone[1] == {"how": "by-trying", "states": 3} and undone[7]["how"] == "limited", undone
-    t.file("s.dve", BACKWARD.replace("async", "sync").replace("channel c;", "").replace("sync c!x;", "").replace("sync c?v;", "")
-           .replace("sync c!y;", ""))
     t.file("last.pml", "active [2] proctype P() { _last != _pid }")
-    for model, why in [("s.dve", "all of its processes move at once"),
-                       ("last.pml", "it is asked who moved last"),
+    for model, why in [("last.pml", "it is asked who moved last"),
                        (Path(t.source).resolve() / "models/stack.c", "models of this language only go forward")]:
         info = json.loads(t.run("info", "--backward", "--json", "-", model).stdout)
         assert info["backward"] == {"can": False, "only_without_claims": False, "why_not": why} and "undone" not in info["actions"][0], info["backward"]
@@ -269,6 +266,20 @@ def check_what_goes_backward(t):
     assert "backward" not in json.loads(t.run("info", "--json", "-", "m.dve").stdout)
     assert "before_0(" in t.run("info", "--backward", "--code", "m.dve").stdout
     assert "before_0(" not in t.run("info", "--code", "m.dve").stdout
+
+
+def check_common_steps_go_backward(t):
+    """Each reads what the other one overwrites; all 25 pairs of values are reached, each by two events."""
+    t.file("s.dve", "byte x, y; process P { state s; init s; trans s -> s { effect x = y; }; } process Q { state s; init s;"
+           " trans s -> s { effect y = x; }, s -> s { effect y = (x + 1) % 5; }; } system sync;")
+    info = json.loads(t.run("info", "--backward", "--json", "-", "s.dve").stdout)
+    assert info["backward"]["can"] and info["backward"]["counted_by_code"] == 0, info["backward"]
+    assert info["actions"][-1]["undone"] == {"how": "limited", "states": 50}, info["actions"][-1]
+    for how in (["pseudo-root", "--self-check"], ["pseudo-root:pilot"]):
+        states = json.loads(t.run("check", "--forget", *how, "--json", "-", "s.dve").stdout)["states"]
+        assert (states["visited"], states["kept_unreached"], states["kept_full"]) == (25, 0, 0), states
+    answer = json.loads(t.run("check", "--store", "comback:hash=4+cache=0+anchors=0+backward", "--json", "-", "s.dve").stdout)
+    assert answer["states"]["stored"] == 25, answer["states"]
 
 
 def check_graph(t):

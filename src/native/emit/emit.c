@@ -320,7 +320,7 @@ bool native_emit(const struct ir_model *m, const struct ir_actions *actions,
                    .report_truncation = options->report_truncation,
                    .fold_all = options->fold_all,
                    .has_frames = m->has_instances,
-                   .counts_back = options->undo != NULL,
+                   .counts_back = options->undo != NULL && !m->synchronous,
                    .special = emit_special};
   struct text *const own[] = {&e.body, &e.tables, &e.expr, &e.place};
   for (size_t i = 0; i < sizeof own / sizeof *own; i++) {
