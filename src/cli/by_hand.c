@@ -33,11 +33,12 @@ static void list_events(struct sim *s) {
 /* ---- what is before --------------------------------------------------------------------- */
 
 static void say_before(struct sim *s, const struct list *list,
-                       const struct before_numbers *numbers) {
+                       const struct before_numbers *numbers, enum before_kind kind) {
   char label[400];
-  printf("  %" PRIu64 " event%s lead%s here, from %" PRIu64 " state%s, reachable or not\n",
-         numbers->events, numbers->events == 1 ? "" : "s", numbers->events == 1 ? "s" : "",
-         numbers->states, numbers->states == 1 ? "" : "s");
+  printf("  %" PRIu64 " event%s lead%s here, from %" PRIu64 " state%s, %s\n", numbers->events,
+         numbers->events == 1 ? "" : "s", numbers->events == 1 ? "s" : "", numbers->states,
+         numbers->states == 1 ? "" : "s",
+         kind == BEFORE_ALL ? "reachable or not" : "without those known to be unreachable");
   for (uint32_t i = 0; i < list->batch.n && i < HAND_LISTED; i++) {
     const struct ts_edge *edge = &list->batch.edge[i];
     const struct steps_labelling how = {s->steps.inside, edge->length, false};
@@ -63,12 +64,16 @@ static void list_before(struct sim *s) {
   }
   if (!list_open(&list, s->ts->shape, HAND_LISTED, s->loaded.budget))
     return;
-  if (before_count(&list, s->ts, state, length, BEFORE_ALL, &numbers) != BEFORE_TOLD) {
+  /* One int of Promela that was overwritten is too much for the list of all. */
+  const bool all =
+      before_count(&list, s->ts, state, length, BEFORE_ALL, &numbers) == BEFORE_TOLD;
+  const enum before_kind kind = all ? BEFORE_ALL : BEFORE_COUNTED;
+  if (!all && before_count(&list, s->ts, state, length, kind, &numbers) != BEFORE_TOLD) {
     puts("what leads here cannot be told: too many states would have to be tried");
   } else {
     if (!numbers.listed)
-      before_some(&list, s->ts, state, length, BEFORE_ALL);
-    say_before(s, &list, &numbers);
+      before_some(&list, s->ts, state, length, kind);
+    say_before(s, &list, &numbers, kind);
   }
   list_free(&list);
 }

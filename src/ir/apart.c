@@ -11,6 +11,7 @@ struct making {
   const struct ir_model *whole;
   struct arena *arena;
   struct value_births *births;
+  bool reached;             /* what an instance begins with is taken for granted */
   struct ir_variable *live; /* NULL: their number is always the same */
   /* of the seat that is made */
   const struct ir_seat *seat;
@@ -70,7 +71,8 @@ static struct ir_channel *own_channel(const struct making *m, const struct ir_ch
 
 /* LENGTH or ROOM of a channel that is always the same. */
 static struct ir_expr *messages(const struct making *m, struct ir_expr *e) {
-  const struct which w = which_channels(m->whole, m->births, m->seat, m->number, e->a);
+  const struct which w =
+      which_channels(m->whole, m->births, m->reached ? m->seat : NULL, m->number, e->a);
   if (w.one == NULL)
     return e;
   struct ir_expr *count = ARENA_NEW(m->arena, struct ir_expr);
@@ -300,7 +302,7 @@ static const struct ir_channel *channel_of_seat(const struct apart *a, uint32_t 
 }
 
 /* The channels of operations. */
-static void find_channels(struct apart *a, struct value_births *births,
+static void find_channels(struct apart *a, const struct making *m,
                           const struct ir_actions *actions) {
   struct arena *arena = a->whole->arena;
   const struct ir_channel **constant =
@@ -312,7 +314,8 @@ static void find_channels(struct apart *a, struct value_births *births,
     const uint32_t seat = a->actions->at[i].move->process->index;
     if (o == NULL)
       continue;
-    which[i] = which_channels(a->whole, births, a->seat[seat].seat, move->number, o->channel);
+    which[i] = which_channels(a->whole, m->births, m->reached ? a->seat[seat].seat : NULL,
+                              move->number, o->channel);
     if (which[i].one != NULL)
       constant[i] = channel_of_seat(a, seat, which[i].one);
   }
@@ -362,7 +365,8 @@ static void list_channels(struct apart *a, struct ir_model *plain) {
   plain->n_channels = n;
 }
 
-const struct apart *apart_of(const struct ir_model *m, const struct ir_actions *actions) {
+const struct apart *apart_of(const struct ir_model *m, const struct ir_actions *actions,
+                             bool reached) {
   struct arena *arena = m->arena;
   struct apart *a = ARENA_NEW(arena, struct apart);
   struct ir_model *plain = ARENA_NEW(arena, struct ir_model);
@@ -370,8 +374,11 @@ const struct apart *apart_of(const struct ir_model *m, const struct ir_actions *
   for (uint32_t i = 0; i < m->n_slots; first[++i] = n)
     n += m->slot[i].n_seats;
   struct apart_seat *seat = ARENA_ARRAY(arena, n + (size_t)1, struct apart_seat);
-  struct making making = {m,    arena, value_births(m), live_variable(m), NULL, 0, NULL,
-                          NULL, false};
+  struct making making = {.whole = m,
+                          .arena = arena,
+                          .births = value_births(m),
+                          .reached = reached,
+                          .live = live_variable(m)};
   *plain = *m;
   plain->has_instances = false;
   plain->process = ARENA_ARRAY(arena, n + (size_t)1, struct ir_process *);
@@ -393,6 +400,6 @@ const struct apart *apart_of(const struct ir_model *m, const struct ir_actions *
   list_channels(a, plain);
   plain->active = own_active(a);
   a->actions = own_actions(a, actions);
-  find_channels(a, making.births, actions);
+  find_channels(a, &making, actions);
   return a;
 }

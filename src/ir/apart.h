@@ -31,8 +31,9 @@ struct apart {
 };
 
 /* In the arena of the model, after ir_layout(). What is asked of who lives, where others are,
- * or channels whose number is not known, stays as it is. */
-const struct apart *apart_of(const struct ir_model *, const struct ir_actions *);
+ * or channels whose number is not known, stays as it is. `reached`: it need hold only in states
+ * that can be reached, where what a process never assigns is what it began with. */
+const struct apart *apart_of(const struct ir_model *, const struct ir_actions *, bool reached);
 
 /* Whether the value takes more than the slots of a row. */
 bool apart_is_unseen(const struct ir_expr *);

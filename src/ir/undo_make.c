@@ -101,10 +101,13 @@ uint32_t undo_n_compiled(const struct undo *u) {
 }
 
 /* The same, and nothing is left out because it cannot be reached. */
-static const struct undo *of_types(const struct undo *u) {
+static const struct undo *of_types(const struct undo *u, const struct ir_model *m,
+                                   const struct ir_actions *actions) {
   struct undo *all = ARENA_NEW(u->model->arena, struct undo);
   *all = *u;
-  all->bounds = bounds_of_types(u->model, u->shape);
+  if (m->has_instances)
+    undo_take_apart(all, m, actions, false);
+  all->bounds = bounds_of_types(all->model, u->shape);
   all->pairs = NULL;
   all->patience = UNDO_PATIENCE;
   return all;
@@ -148,6 +151,6 @@ struct undo *ir_undo(const struct ir_model *m, const struct ir_actions *actions,
   u->compiled = ARENA_ARRAY(m->arena, u->actions->n + (size_t)1, bool);
   u->order = sort_actions(u, &u->start);
   undo_compiled(u);
-  u->all = m->has_instances ? u : of_types(u);
+  u->all = of_types(u, m, actions);
   return u;
 }

@@ -74,7 +74,7 @@ static void link(struct walk *w) {
 
 static void undo_edge(struct walk *w, uint32_t action) {
   const struct small_steps *steps = w->steps;
-  if (w->n_path == UNDO_MOST_STEPS || ++w->work > UNDO_MOST_WORK) {
+  if (w->n_path == UNDO_MOST_STEPS || ++w->work > w->u->patience * UNDO_MOST_WORK) {
     w->cannot = true;
     return;
   }
@@ -124,10 +124,10 @@ static const bool *never_blocks(const struct ir_model *m, const struct ir_proces
 
 /* By location: whether a state may be stored with its process there. */
 static const bool *may_rest(const struct ir_model *m, const struct ir_process *p,
-                            const bool *never) {
+                            const bool *never, bool reached) {
   bool *rests = ARENA_ARRAY(m->arena, p->n_locations + (size_t)1, bool);
   for (uint32_t i = 0; i < p->n_locations; i++)
-    rests[i] = !never[i] || i == p->initial;
+    rests[i] = !reached || !never[i] || i == p->initial;
   for (uint32_t i = 0; i < p->n_edges; i++) {
     const struct ir_operation *o = p->edge[i].operation;
     rests[p->edge[i].to] |= !seat_keeps(p, &p->edge[i]) || (o != NULL && o->is_send);
@@ -145,7 +145,7 @@ static const bool *is_kept(const struct ir_model *m, const struct ir_process *p)
   return kept;
 }
 
-static void find_rests(struct undo_seats *s, const struct ir_model *plain) {
+static void find_rests(struct undo_seats *s, const struct ir_model *plain, bool reached) {
   const struct ir_actions *actions = s->apart->actions;
   bool *is_long = ARENA_ARRAY(plain->arena, actions->n + (size_t)1, bool);
   bool *rests = ARENA_ARRAY(plain->arena, actions->n + (size_t)1, bool);
@@ -157,7 +157,7 @@ static void find_rests(struct undo_seats *s, const struct ir_model *plain) {
     const struct ir_process *p = move->process;
     if (i == 0 || p != actions->at[i - 1].move->process) {
       never = never_blocks(plain, p);
-      may = may_rest(plain, p, never);
+      may = may_rest(plain, p, never, reached);
       kept = is_kept(plain, p);
     }
     is_long[i] = seat_is_long(s->apart, i);
@@ -186,23 +186,29 @@ static void find_hidden(struct undo_seats *s, const struct ir_model *m) {
   s->n_hidden = hidden.n;
 }
 
+void undo_take_apart(struct undo *u, const struct ir_model *m, const struct ir_actions *actions,
+                     bool reached) {
+  struct undo_seats *s = ARENA_NEW(m->arena, struct undo_seats);
+  s->apart = apart_of(m, actions, reached);
+  s->start = seat_starts(s->apart);
+  find_rests(s, s->apart->plain, reached);
+  find_hidden(s, m);
+  u->seats = s;
+  u->model = s->apart->plain;
+  u->actions = s->apart->actions;
+  u->steps = seat_steps(s->apart);
+}
+
 bool undo_open_seats(struct undo *u, const struct ir_model *m, const struct ir_actions *actions,
                      const struct ts_shape *shape) {
-  struct undo_seats *s = ARENA_NEW(m->arena, struct undo_seats);
-  s->apart = apart_of(m, actions);
+  undo_take_apart(u, m, actions, true);
+  const struct undo_seats *s = u->seats;
   const struct seat_all *all = seat_all(s->apart);
   if (all == NULL)
     return false;
   bool *looked = ARENA_ARRAY(m->arena, s->apart->plain->n_processes + (size_t)1, bool);
   for (uint32_t i = 0; i < s->apart->plain->n_processes; i++)
     looked[i] = s->apart->seat[i].is_alone;
-  s->start = seat_starts(s->apart);
-  find_rests(s, s->apart->plain);
-  find_hidden(s, m);
-  u->seats = s;
-  u->model = s->apart->plain;
-  u->actions = s->apart->actions;
-  u->steps = seat_steps(s->apart);
   /* A step may end in the midst of an event, where no pilot has seen the values. */
   u->bounds = bounds_find(u->model, all->actions, shape, all->steps, NULL);
   u->pairs = pairs_find(u->model, all->actions, shape, all->steps, u->bounds, looked);

@@ -171,7 +171,11 @@ uint64_t undo_common_ways(const struct undo *);
 
 /* ---- with instances ---------------------------------------------------------------- */
 
-/* Makes what is needed; false: there are too many actions. */
+/* Makes the model, its actions, steps and seats; `reached`: for states that can be reached
+ * only. */
+void undo_take_apart(struct undo *, const struct ir_model *, const struct ir_actions *,
+                     bool reached);
+/* Makes all that is needed; false: there are too many actions. */
 bool undo_open_seats(struct undo *, const struct ir_model *, const struct ir_actions *,
                      const struct ts_shape *);
 /* Where the actions that may have been the last of a process are in `start`; the number of its

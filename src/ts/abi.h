@@ -176,8 +176,7 @@ struct ts_code {
    * events lead from the same state, both are counted. */
   uint32_t (*n_predecessors)(const struct ts *, const uint8_t *state, uint32_t length);
   /* As predecessors(), but no state is left out that the types of the variables have room for,
-   * reachable or not. May take long. Of models whose processes come and go the same as
-   * predecessors(). */
+   * reachable or not. May take long. A process may be at any location outside of a d_step. */
   int32_t (*all_predecessors)(const struct ts *, const uint8_t *state, uint32_t length,
                               struct ts_event *cursor, struct ts_batch *out);
   /* How many different states predecessors() lists, or (all) all_predecessors(), and of how

@@ -1,6 +1,6 @@
 /* back.c - going backward from every state, against going forward from every state.
  *
- *   back [-n STATES] [-w WORK] MODEL…
+ *   back [-n STATES] [-w WORK] [-u STATES] MODEL…
  *
  * All states that the types of a small model have room for are listed, reachable or not, and
  * each is fired forward. So all events that lead to each state are known, and are compared with
@@ -12,22 +12,18 @@
  * nothing of a value takes as long as there are values of its type, so backward not all states
  * are looked at, but WORK (4,000,000) divided by their number (an eighth of that where a
  * variable has more than eight bits), spread over all, and as many of those that are reachable.
+ * With -u it fails if more than so many lists cannot be told.
  */
+#include "rows.h"
+
 #include "lang/lang.h"
 #include "native/native.h"
-#include "net/model.h"
 #include "ts/before.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-struct digit { /* the values of a slot */
-  uint32_t slot;
-  int64_t low;
-  uint64_t n;
-};
 
 struct link { /* an event from one state to another */
   uint32_t to, from;
@@ -38,7 +34,7 @@ struct space {
   struct budget *budget;
   const struct ts *ts;
   const struct ts_shape *shape;
-  struct digit *digit;
+  struct rows rows;
   uint8_t *row;
   uint64_t n;         /* rows; not all are states */
   uint8_t *reachable; /* [number] */
@@ -48,7 +44,6 @@ struct space {
   uint64_t *first;   /* in `back`, by `to`; then room for the end */
   struct link *told;
   uint32_t room;
-  bool is_wide;
   uint64_t n_chosen; /* of those that are reachable */
 };
 
@@ -56,7 +51,7 @@ static struct totals {
   uint64_t models, passed_over, failed, states, events, not_told, counted_not_told, left_out,
       by_products;
 } totals;
-static uint64_t most = 1000000, work = 4000000;
+static uint64_t most = 1000000, work = 4000000, untold = UINT64_MAX;
 
 static bool wrong(const char *path, uint64_t state, const char *what, uint64_t got,
                   uint64_t want) {
@@ -67,77 +62,20 @@ static bool wrong(const char *path, uint64_t state, const char *what, uint64_t g
 
 /* ---- all states ------------------------------------------------------------------------- */
 
-static struct digit digit_of(const struct ts *ts, uint32_t i) {
-  const struct ts_slot *s = &ts->shape->slot[i];
-  const struct ts_variable *v = &ts->shape->variable[s->variable];
-  const struct net_model *net = net_model_if(ts);
-  const struct ts_notes *notes = ts_notes(ts->shape);
-  const struct ts_channel *c = v->channel == 0 ? NULL : &notes->channel[v->channel - 1];
-  const int64_t half = s->bits == 0 ? 0 : INT64_C(1) << (s->bits - 1);
-  if (net != NULL)
-    return (struct digit){i, 0, (uint64_t)net->layout->slot[i].most + 1};
-  if (v->is_location)
-    return (struct digit){i, 0, v->n_values};
-  if (c != NULL && c->count == i)
-    return (struct digit){i, 0, c->capacity + (uint64_t)1};
-  return (struct digit){i, s->is_signed ? -half : 0, UINT64_C(1) << s->bits};
-}
-
-static void write_state(const struct space *s, uint64_t number, uint8_t *row) {
-  memset(row, 0, ts_stride(s->shape));
-  for (uint32_t i = 0; i < s->shape->n_slots; i++) {
-    const struct digit *d = &s->digit[i];
-    const struct ts_slot *slot = &s->shape->slot[i];
-    ts_write(row + slot->offset, slot->bytes, (uint32_t)(d->low + (int64_t)(number % d->n)));
-    number /= d->n;
-  }
-}
-
-/* UINT64_MAX: the types have no room for it. */
-static uint64_t number_of(const struct space *s, const uint8_t *row) {
-  uint64_t number = 0;
-  for (uint32_t i = s->shape->n_slots; i-- > 0;) {
-    const struct digit *d = &s->digit[i];
-    const int64_t value = ts_value(&s->shape->slot[i], row) - d->low;
-    if (value < 0 || (uint64_t)value >= d->n)
-      return UINT64_MAX;
-    number = number * d->n + (uint64_t)value;
-  }
-  return number;
-}
-
-/* Whether there is nothing in a channel behind its messages. */
-static bool is_state(const struct space *s, const uint8_t *row) {
-  const struct ts_notes *notes = ts_notes(s->shape);
-  for (uint32_t c = 0; c < notes->n_channels; c++) {
-    const struct ts_channel *channel = &notes->channel[c];
-    const int64_t n =
-        channel->capacity == 0 ? 0 : ts_value(&s->shape->slot[channel->count], row);
-    for (uint32_t m = (uint32_t)n; m < channel->capacity; m++)
-      for (uint32_t f = 0; f < channel->n_fields; f++)
-        if (ts_value(&s->shape->slot[channel->cells[f] + m], row) != 0)
-          return false;
-  }
-  return true;
-}
-
-static bool open_space(struct space *s, const struct ts *ts, struct budget *budget) {
-  *s = (struct space){.budget = budget, .ts = ts, .shape = ts->shape, .n = 1};
-  s->digit = calloc(ts->shape->n_slots + (size_t)1, sizeof *s->digit);
+static bool open_space(struct space *s, const struct ts *ts, const struct ir_model *model,
+                       struct budget *budget) {
+  *s = (struct space){.budget = budget, .ts = ts, .shape = ts->shape};
+  s->n = rows_open(&s->rows, ts, model, most);
+  if (s->n == 0)
+    return false;
   s->row = calloc(ts_stride(ts->shape) + (size_t)8, 1);
-  for (uint32_t i = 0; i < ts->shape->n_slots; i++) {
-    s->digit[i] = digit_of(ts, i);
-    if (s->digit[i].n > most || (s->n *= s->digit[i].n) > most)
-      return false;
-    s->is_wide |= s->digit[i].n > 256;
-  }
   s->reachable = calloc(s->n, 1);
   s->first = calloc(s->n + 2, sizeof *s->first);
   return true;
 }
 
 static void close_space(struct space *s) {
-  free(s->digit);
+  free(s->rows.digit);
   free(s->row);
   free(s->reachable);
   free(s->first);
@@ -158,15 +96,14 @@ static void add_link(struct space *s, struct link link) {
 
 static bool fire_all(struct space *s, struct list *list) {
   for (uint64_t i = 0; i < s->n; i++) {
-    write_state(s, i, s->row);
-    if (!is_state(s, s->row))
+    if (!rows_write(&s->rows, i, s->row))
       continue;
-    if (!list_fill(list, s->ts, ts_code(s->ts), s->row, s->shape->max_bytes, NULL))
+    if (!list_fill(list, s->ts, ts_code(s->ts), s->row, rows_length(&s->rows, s->row), NULL))
       return false;
     for (uint32_t k = 0; k < list->batch.n; k++) {
       const struct ts_edge *edge = &list->batch.edge[k];
       const uint64_t to =
-          edge->kind == TS_MODEL_ERROR ? UINT64_MAX : number_of(s, list_row(list, k));
+          edge->kind == TS_MODEL_ERROR ? UINT64_MAX : rows_number(&s->rows, list_row(list, k));
       if (to != UINT64_MAX)
         add_link(s, (struct link){(uint32_t)to, (uint32_t)i, edge->event});
     }
@@ -203,7 +140,7 @@ static void mark_reachable(struct space *s) {
   for (uint32_t i = 0; i < s->shape->n_initial; i++) {
     memset(s->row, 0, ts_stride(s->shape));
     ts_code(s->ts)->initial(s->ts, i, s->row);
-    open[n++] = number_of(s, s->row);
+    open[n++] = rows_number(&s->rows, s->row);
     s->reachable[open[n - 1]] = 1;
   }
   while (n > 0) {
@@ -236,8 +173,9 @@ static bool read_told(struct space *s, const struct list *list, uint64_t to) {
     s->told = realloc(s->told, s->room * sizeof *s->told);
   }
   for (uint32_t i = 0; i < n; i++) {
-    const uint64_t from = number_of(s, list_row(list, i));
-    if (from == UINT64_MAX)
+    const uint64_t from = rows_number(&s->rows, list_row(list, i));
+    if (from == UINT64_MAX ||
+        list->batch.edge[i].length != rows_length(&s->rows, list_row(list, i)))
       return false;
     s->told[i] = (struct link){(uint32_t)to, (uint32_t)from, list->batch.edge[i].event};
   }
@@ -279,7 +217,8 @@ static bool compare_numbers(const char *path, const struct space *s, uint64_t to
                             struct list *list, enum before_kind kind) {
   const uint64_t events = list->batch.n, states = sources(s->told, events);
   struct before_numbers got;
-  if (before_count(list, s->ts, s->row, s->shape->max_bytes, kind, &got) != BEFORE_TOLD)
+  if (before_count(list, s->ts, s->row, rows_length(&s->rows, s->row), kind, &got) !=
+      BEFORE_TOLD)
     return false;
   totals.by_products += !got.listed;
   if (got.states != states)
@@ -296,9 +235,9 @@ static bool is_like_reachable(const struct space *s, uint64_t to) {
   for (uint64_t i = 0; i < s->n && n <= 64; i++) {
     uint64_t same = 0, rest = i, mine = to;
     for (uint32_t k = 0; s->reachable[i] && k < n; k++) {
-      same |= (uint64_t)(rest % s->digit[k].n == mine % s->digit[k].n) << k;
-      rest /= s->digit[k].n;
-      mine /= s->digit[k].n;
+      same |= (uint64_t)(rest % s->rows.digit[k].n == mine % s->rows.digit[k].n) << k;
+      rest /= s->rows.digit[k].n;
+      mine /= s->rows.digit[k].n;
     }
     for (uint32_t k = 0; same >> k != 0 && k < n; k++)
       beside[k] |= same >> k & 1 ? same : 0;
@@ -318,10 +257,11 @@ static uint64_t arrivals(const struct space *s, uint64_t to) {
 }
 
 static bool compare_counted(const char *path, struct space *s, struct list *list, uint64_t to) {
-  const uint32_t n = ts_code(s->ts)->n_predecessors(s->ts, s->row, s->shape->max_bytes);
+  const uint32_t n =
+      ts_code(s->ts)->n_predecessors(s->ts, s->row, rows_length(&s->rows, s->row));
   if (n < arrivals(s, to))
     return wrong(path, to, "counted fewer than come", n, arrivals(s, to));
-  switch (before_fill(list, s->ts, s->row, s->shape->max_bytes, BEFORE_COUNTED)) {
+  switch (before_fill(list, s->ts, s->row, rows_length(&s->rows, s->row), BEFORE_COUNTED)) {
   case BEFORE_SPENT:
     return false;
   case BEFORE_NOT_TOLD:
@@ -340,7 +280,7 @@ static bool compare_counted(const char *path, struct space *s, struct list *list
 static bool compare_both(const char *path, struct space *s, struct list *list, uint64_t to) {
   totals.states++;
   totals.events += s->first[to + 1] - s->first[to];
-  switch (before_fill(list, s->ts, s->row, s->shape->max_bytes, BEFORE_ALL)) {
+  switch (before_fill(list, s->ts, s->row, rows_length(&s->rows, s->row), BEFORE_ALL)) {
   case BEFORE_SPENT:
     return false;
   case BEFORE_NOT_TOLD:
@@ -358,11 +298,10 @@ static bool compare_both(const char *path, struct space *s, struct list *list, u
 /* A batch that grows goes on in the midst of an action: so each begins small, or large. */
 static bool compare_state(const char *path, struct space *s, uint64_t to) {
   struct list list;
-  write_state(s, to, s->row);
-  if (!is_state(s, s->row))
+  if (!rows_write(&s->rows, to, s->row))
     return true;
-  const uint32_t large = s->is_wide ? 65536 : 512,
-                 room = to % 2 == 0 && !s->is_wide ? 3 : large;
+  const uint32_t large = s->rows.is_wide ? 65536 : 512,
+                 room = to % 2 == 0 && !s->rows.is_wide ? 3 : large;
   if (!list_open(&list, s->shape, room, s->budget))
     return false;
   const bool fine = compare_both(path, s, &list, to);
@@ -371,7 +310,8 @@ static bool compare_state(const char *path, struct space *s, uint64_t to) {
 }
 
 static bool is_chosen(struct space *s, uint64_t state) {
-  const uint64_t n = work / s->n / (s->is_wide ? 8 : 1) + 1, step = n < s->n ? s->n / n : 1;
+  const uint64_t n = work / s->n / (s->rows.is_wide ? 8 : 1) + 1,
+                 step = n < s->n ? s->n / n : 1;
   if (s->reachable[state] && s->n_chosen < n) {
     s->n_chosen++;
     return true;
@@ -381,10 +321,11 @@ static bool is_chosen(struct space *s, uint64_t state) {
 
 /* ---- models ----------------------------------------------------------------------------- */
 
-static void run_ts(const char *path, const struct ts *ts, struct budget *budget) {
+static void run_ts(const char *path, const struct ts *ts, const struct ir_model *model,
+                   struct budget *budget) {
   struct space s = {0};
   struct list list;
-  if (ts_code(ts)->all_predecessors == NULL || !open_space(&s, ts, budget)) {
+  if (ts_code(ts)->all_predecessors == NULL || !open_space(&s, ts, model, budget)) {
     totals.passed_over++;
   } else if (list_open(&list, ts->shape, 3, budget)) {
     bool fine = fire_all(&s, &list);
@@ -408,7 +349,7 @@ static void run_model(const char *path, struct ir_model *model, struct budget *b
   if (native == NULL)
     totals.passed_over++;
   else
-    run_ts(path, native_ts(native), budget);
+    run_ts(path, native_ts(native), model, budget);
   native_close(native);
 }
 
@@ -431,7 +372,7 @@ static void run(const char *path) {
   } else {
     const struct ts *ts = language->open(arena, diag, source, &how, NULL, 0);
     if (ts != NULL)
-      run_ts(path, ts, budget);
+      run_ts(path, ts, NULL, budget);
     totals.passed_over += ts == NULL;
   }
   arena_close(arena);
@@ -441,7 +382,9 @@ static void run(const char *path) {
 int main(int argc, char **argv) {
   int first = 1;
   for (; first + 1 < argc && argv[first][0] == '-'; first += 2)
-    *(argv[first][1] == 'n' ? &most : &work) = strtoull(argv[first + 1], NULL, 10);
+    *(argv[first][1] == 'n'   ? &most
+      : argv[first][1] == 'u' ? &untold
+                              : &work) = strtoull(argv[first + 1], NULL, 10);
   for (int i = first; i < argc; i++)
     run(argv[i]);
   printf("%" PRIu64 " models, %" PRIu64 " passed over, %" PRIu64 " failed: %" PRIu64
@@ -449,5 +392,6 @@ int main(int argc, char **argv) {
          " not; %" PRIu64 " events left out; %" PRIu64 " numbers by products\n",
          totals.models, totals.passed_over, totals.failed, totals.states, totals.events,
          totals.not_told, totals.counted_not_told, totals.left_out, totals.by_products);
-  return totals.failed > 0 || totals.models == 0;
+  return totals.failed > 0 || totals.models == 0 ||
+         totals.not_told + totals.counted_not_told > untold;
 }

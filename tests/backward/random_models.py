@@ -3,7 +3,7 @@
 
     random_models.py [--back PROGRAM] [--kind KIND] [--count N] [--seed N] [--work N] [--keep FOLDER] [--seconds N]
 
-Each seed is a model in DVE or a net; with --kind sync one whose processes move at once.
+Each seed is a model in DVE or a net; with --kind sync one whose processes move at once, with --kind promela one in Promela.
 Variables are few, because all states over their types are listed: two
 of eight bits, one of sixteen, or a channel of one or two messages; nets have few places, or few tokens.
 """
@@ -75,6 +75,52 @@ class Common(Small):
         return super().text().replace("system async", "system sync")
 
 
+class Tiny:
+    """Promela with variables of one or two bits, and few statements."""
+
+    def __init__(self, seed):
+        self.r = random.Random(seed)
+        self.capacity = self.r.choice([0, 0, 1, 2])
+
+    def name(self):
+        return self.r.choice(["g", "g", "v", "v", "a[v]", "a[g]", "a[0]", "a[a[1]]"])
+
+    def value(self):
+        r = self.r
+        return r.choice([str(r.randint(0, 2)), self.name(), "%s %s %s" % (self.name(), r.choice("+-*^/"), r.choice(["1", self.name()])),
+                         r.choice(["_pid", "_nr_pr", "len(c)", "(v -> g : 1)", "1"])])
+
+    def simple(self, channels=True):
+        r, kind = self.r, self.r.random()
+        if kind < 0.35 and channels:
+            more = ["c!!" + self.name(), "c??1", "c??eval(v)", "c?<v>", "c??<1>", "c?[1]", "nfull(c)"] if self.capacity else []
+            return r.choice(["c!" + self.value(), "c?" + self.name()] * 3 + ["c?_", "c?1", "c?eval(g)"] + more)
+        if kind < 0.75:
+            return "%s = %s" % (self.name(), self.value())
+        return r.choice(["%s %s %s" % (self.name(), r.choice(["==", "<", "!="]), self.value())] * 5 + ["timeout", "assert(g)"])
+
+    def statement(self, depth=1):
+        r, kind = self.r, self.r.random()
+        if depth < 0 or kind < 0.5:
+            return self.simple()
+        if kind < 0.6:
+            return "d_step { %s; %s }" % (self.simple(self.capacity), self.simple(self.capacity))
+        form = r.choice(["atomic { %s; %s }"] * 4 + ["if :: %s :: %s fi", "if :: g > 1 -> %s :: else -> %s fi", "{ %s } unless { %s }"])
+        return form % (self.statement(depth - 1), self.statement(depth - 1))
+
+    def body(self):
+        return self.r.choice(["do :: %s :: %s od", "%s; %s", "do :: %s :: %s; break od"]) % (self.statement(), self.statement(0))
+
+    def text(self):
+        r = self.r
+        head = "unsigned g : 2; bit a[2]; chan c = [%d] of { bit };\n" % self.capacity
+        if r.random() < 0.5:
+            return head + "".join("active proctype %s() { bit v; %s }\n" % (name, self.body()) for name in "PQ")
+        run = r.choice(["run P(%s); %s", "atomic { run P(%s); %s }", "g = run P(%s); %s", "if :: run P(%s) :: run Q() fi; %s"])
+        return head + "proctype P(bit v) { %s }\nproctype Q() { bit v = g; %s }\ninit { bit v; %s }\n" % (
+            self.body(), self.simple(), run % (self.value(), self.statement(0)))
+
+
 def net(seed):
     """Tokens move within groups of places, sometimes get lost; now and then places fill up to what they have room for."""
     r = random.Random(seed)
@@ -99,7 +145,8 @@ def net(seed):
 
 # The ending of the file and its text, by seed.
 KINDS = {"mixed": lambda seed: ("pnml", net(seed)) if seed % 3 == 0 else ("dve", Small(seed).text()),
-         "sync": lambda seed: ("dve", Common(seed).text())}
+         "sync": lambda seed: ("dve", Common(seed).text()),
+         "promela": lambda seed: ("pml", Tiny(seed).text())}
 
 
 def main():

@@ -181,6 +181,10 @@ def check_before_in_interactive_runs(t):
            " s -> t { guard x == 1; effect x = 0, y = 0, z = 0; }; } system async;")
     out = t.run("sim", "-i", "p.dve", give="1\nb\nq\n").stdout
     assert "16842752 events lead here, from 16777216 states, reachable or not" in out and out.count("       …") == 1, out
+    t.file("m.pml", "byte x; int y; active proctype P() { x = 1; y = 1 }")
+    out = t.run("sim", "-i", "m.pml", give="1\nb\n1\nb\nq\n").stdout
+    assert "256 events lead here, from 256 states, reachable or not" in out, out
+    assert "1 event leads here, from 1 state, without those known to be unreachable" in out, out
     assert "this model does not go backward: models of this language only go forward" in \
         t.run("sim", "-i", Path(t.source).resolve() / "models/stack.c", give="b\nq\n").stdout
     assert "this model does not go backward\n" in t.run("sim", "-i", "--ltl", "[]x<9", "m.dve", give="b\nq\n").stdout
