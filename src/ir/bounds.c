@@ -73,7 +73,7 @@ static void note_writers(const struct ir_action *action, const struct small_step
     }
     /* One that is hidden is set to zero by whatever comes to a state that is stored. */
     note_writer(writer, reach(s->expr, &index),
-                s->expr->variable->is_hidden ? BOUNDS_NOBODY : who->index);
+                s->expr->variable->is_hidden || s->is_shared ? BOUNDS_NOBODY : who->index);
   }
 }
 

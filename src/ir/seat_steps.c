@@ -353,6 +353,26 @@ static void add_start(struct all *all, uint32_t seat) {
     add_action(all, move, 1, &m.steps);
 }
 
+/* A process that is run finds in globals what the one before it in its seat has left there, and
+ * until then its location reads as 0. So that says nothing of them, unless it begins at 0 and
+ * never ends. */
+static void share_globals(struct all *all) {
+  const struct ir_model *m = all->a->plain;
+  bool *shares = ARENA_ARRAY(m->arena, m->n_processes + (size_t)1, bool);
+  for (uint32_t i = 0; i < all->steps.n; i++)
+    for (uint32_t k = 0; k < all->steps.at[i].n; k++) {
+      const struct small_step *s = &all->steps.at[i].at[k];
+      if (s->kind == SMALL_BIRTH)
+        shares[s->process->index] = s->process->can_end || s->process->initial != 0;
+    }
+  for (uint32_t i = 0; i < all->steps.n; i++)
+    for (uint32_t k = 0, who = 0; k < all->steps.at[i].n; k++) {
+      struct small_step *s = &all->steps.at[i].at[k];
+      who = s->kind == SMALL_MOVE ? s->process->index : who;
+      s->is_shared = s->kind == SMALL_STORE && s->expr->variable->owner == NULL && shares[who];
+    }
+}
+
 const struct seat_all *seat_all(const struct apart *a) {
   struct arena *arena = a->whole->arena;
   struct all all = {.a = a};
@@ -362,6 +382,7 @@ const struct seat_all *seat_all(const struct apart *a) {
     add_edge(&all, i);
   if (all.action.n >= MOST_ACTIONS)
     return NULL;
+  share_globals(&all);
   struct ir_actions *actions = ARENA_NEW(arena, struct ir_actions);
   struct seat_all *found = ARENA_NEW(arena, struct seat_all);
   *actions = (struct ir_actions){all.action.n, all.action.at, NULL};

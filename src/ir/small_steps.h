@@ -39,6 +39,7 @@ struct small_step {
   const struct ir_operation *operation;
   const struct ir_effect *run;
   uint32_t number; /* of who begins or ends */
+  bool is_shared;  /* what it stores to does not go by where its process is */
   bool is_unseen;  /* its value takes more than the row */
 };
 

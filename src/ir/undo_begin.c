@@ -62,6 +62,11 @@ static bool may_be_where_it_is(const struct walk *w, const struct ir_process *p)
   return true;
 }
 
+/* Of a later step: bounds say nothing of a process that the event itself has begun. */
+static bool was_there(const struct walk *w, uint32_t action) {
+  return undo_lives(w, w->u->actions->at[action].move->process->index);
+}
+
 static bool may_be_reached(const struct walk *w) {
   const struct ir_action *a = &w->u->actions->at[w->action];
   for (uint32_t i = 0; i < a->n_moves; i++)
@@ -69,7 +74,7 @@ static bool may_be_reached(const struct walk *w) {
       return false;
   for (uint32_t i = 0; i + 1 < w->n_path; i++) {
     const struct ir_process *p = w->u->actions->at[w->path[i]].move->process;
-    if (p != a->move->process && !may_be_where_it_is(w, p))
+    if (p != a->move->process && was_there(w, w->path[i]) && !may_be_where_it_is(w, p))
       return false;
   }
   return true;
@@ -89,7 +94,7 @@ static bool steps_may_be(const struct walk *w, const struct small_steps *steps) 
 
 static bool stored_may_be(const struct walk *w) {
   for (uint32_t i = 0; i + 1 < w->n_path; i++)
-    if (!steps_may_be(w, &w->u->steps[w->path[i]]))
+    if (was_there(w, w->path[i]) && !steps_may_be(w, &w->u->steps[w->path[i]]))
       return false;
   return steps_may_be(w, w->steps);
 }

@@ -239,6 +239,8 @@ static bool is_like_reachable(const struct space *s, uint64_t to) {
       rest /= s->rows.digit[k].n;
       mine /= s->rows.digit[k].n;
     }
+    if (same != 0) /* not to be there is a value of its own */
+      same &= ~(rows_there(&s->rows, i) ^ rows_there(&s->rows, to));
     for (uint32_t k = 0; same >> k != 0 && k < n; k++)
       beside[k] |= same >> k & 1 ? same : 0;
   }

@@ -120,3 +120,11 @@ bool rows_write(const struct rows *s, uint64_t number, uint8_t *row) {
       return false;
   return (s->model == NULL || rows_number(s, row) == number) && channels_are_clean(s, row);
 }
+
+uint64_t rows_there(const struct rows *s, uint64_t number) {
+  uint64_t row[TS_MAX_BYTES / 8], there = 0;
+  rows_write(s, number, (uint8_t *)row);
+  for (uint32_t i = 0; i < s->shape->n_slots && i < 64; i++)
+    there |= (uint64_t)is_there(s, i, (const uint8_t *)row) << i;
+  return there;
+}

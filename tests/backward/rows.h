@@ -24,6 +24,8 @@ uint64_t rows_open(struct rows *, const struct ts *, const struct ir_model *, ui
 bool rows_write(const struct rows *, uint64_t number, uint8_t *row);
 /* UINT64_MAX: the types have no room for it. */
 uint64_t rows_number(const struct rows *, const uint8_t *row);
+/* A bit for each of the first 64 slots that is there in the row of that number. */
+uint64_t rows_there(const struct rows *, uint64_t number);
 uint32_t rows_length(const struct rows *, const uint8_t *row);
 
 #endif
