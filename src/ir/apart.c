@@ -239,6 +239,19 @@ static struct ir_channel **own_channels(const struct making *m) {
   return list;
 }
 
+/* Whether nobody ever assigns the variable that a channel of the template was made for. */
+static bool keeps_handle(const struct making *m, const struct ir_channel *c) {
+  const struct ir_process *p = m->seat->process;
+  struct ir_expr index = {.kind = IR_CONST, .value = (int32_t)c->handle_element};
+  const struct ir_expr handle = {.kind = IR_ELEMENT, .variable = c->handle, .a = &index};
+  if (c->handle == NULL || c->handle->is_const || c->handle->length == 0)
+    return false;
+  for (uint32_t i = 0; i < p->n_starts; i++)
+    if (p->start[i].target != NULL && ir_is_read(p->start[i].target, c->handle))
+      return false;
+  return value_own_channel(m->births, m->seat, m->number, &handle) == c;
+}
+
 static void make_seat(struct making *m, const struct ir_seat *seat, uint32_t number,
                       struct ir_process *process, struct apart_seat *as) {
   const struct ir_process *p = seat->process;
@@ -256,6 +269,10 @@ static void make_seat(struct making *m, const struct ir_seat *seat, uint32_t num
   bool *is_checked = ARENA_ARRAY(m->arena, p->n_edges + (size_t)1, bool);
   process->edge = own_edges(m, is_checked);
   process->start = own_effects(m, p->start, p->n_starts);
+  bool *is_named = ARENA_ARRAY(m->arena, p->n_own_channels + (size_t)1, bool);
+  for (uint32_t i = 0; m->reached && i < p->n_own_channels; i++)
+    is_named[i] = keeps_handle(m, m->whole->channel[m->channel[i]->index]);
+  as->is_named = is_named;
   as->seat = seat;
   as->number = number;
   as->channel = m->channel;

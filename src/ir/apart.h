@@ -11,6 +11,7 @@ struct apart_seat {
   uint32_t number;                   /* its slot */
   bool is_alone;                     /* no other template may sit there */
   struct ir_channel *const *channel; /* of its own, in the order of the model */
+  const bool *is_named;              /* by channel: its handle has its number at all times */
   const struct ir_effect *start;     /* as the process has them */
   /* By edge: a check of it was left out, that an index is in its range, or that nobody else
    * claims a channel for himself. */

@@ -2,7 +2,8 @@
  *
  * Who has begun is the youngest, and where it begins, with its arguments and initial values;
  * before that its place was empty. Who has ended was the youngest, at its end, with values that
- * nobody knows any more: they are holes.
+ * nobody knows any more: they are holes. Its channels had any number of messages, with each
+ * value that their fields may have; these are no holes, for steps before the end move them.
  */
 #include "ir/undo_walk.h"
 
@@ -160,6 +161,59 @@ void undo_run(struct walk *w, uint32_t k) {
     remove_process(w, k, seat);
 }
 
+/* ---- ends ------------------------------------------------------------------------------ */
+
+/* Channel i of the process that ends in step k. */
+static const struct ir_channel *left_channel(const struct walk *w, uint32_t k, uint32_t i) {
+  return w->u->seats->apart->seat[w->steps->at[k].process->index].channel[i];
+}
+
+static void fill_channels(struct walk *w, uint32_t k, uint32_t i);
+
+/* The first n fields of channel i, counted through its messages, take each value. */
+static void fill_fields(struct walk *w, uint32_t k, uint32_t i, uint32_t n) {
+  const struct ir_channel *c = left_channel(w, k, i);
+  if (n-- == 0) {
+    fill_channels(w, k, i + 1);
+    return;
+  }
+  const uint32_t field = n % c->n_fields, mark = w->row.n_changes;
+  const struct values *values = bounds_ever(w->u->bounds, ir_channel_cell(c, 0, field).slot);
+  if (!undo_may_try(w, values))
+    return;
+  for (int64_t v = INT64_MIN; !undo_is_over(w) && values_next(values, &v);) {
+    holes_set(&w->row, ir_channel_cell(c, n / c->n_fields, field).slot, (int32_t)v);
+    fill_fields(w, k, i, n);
+    holes_take_back(&w->row, mark);
+  }
+}
+
+/* Pairs mostly leave one number of messages, which spares the values of all others. Those of a
+ * pilot do not hold in the midst of an event. */
+static bool may_end_so(const struct walk *w) {
+  const struct undo *u = w->u;
+  return u->pairs == NULL || (u->model->assumed != NULL && u->seats->follows[w->path[0]]) ||
+         pairs_allow(u->pairs, &w->row, w->now);
+}
+
+/* Each content of its channels, from number i on. */
+static void fill_channels(struct walk *w, uint32_t k, uint32_t i) {
+  const uint32_t n_channels = w->steps->at[k].process->n_own_channels, mark = w->row.n_changes;
+  while (i < n_channels && left_channel(w, k, i)->capacity == 0)
+    i++;
+  if (i == n_channels) {
+    w->undo_before(w, k);
+    return;
+  }
+  const struct ir_channel *c = left_channel(w, k, i);
+  for (uint32_t n = 0; n <= c->capacity && !undo_is_over(w); n++) {
+    holes_set(&w->row, c->count_slot, (int32_t)n);
+    if (may_end_so(w))
+      fill_fields(w, k, i, n * c->n_fields);
+    holes_take_back(&w->row, mark);
+  }
+}
+
 void undo_end(struct walk *w, uint32_t k) {
   const struct small_step *step = &w->steps->at[k];
   const struct ir_process *p = step->process;
@@ -168,10 +222,6 @@ void undo_end(struct walk *w, uint32_t k) {
   const uint32_t mark = w->row.n_changes;
   if (s->number != undo_live(w))
     return;
-  for (uint32_t i = 0; i < p->n_own_channels; i++)
-    w->cannot |= s->channel[i]->capacity > 0; /* whose messages nobody knows any more */
-  if (w->cannot)
-    return;
   holes_set(&w->row, w->u->model->live_slot, (int32_t)s->number + 1);
   if (slot->tag_slot != TS_NONE)
     holes_set(&w->row, slot->tag_slot, (int32_t)s->seat->process->index + 1);
@@ -179,6 +229,14 @@ void undo_end(struct walk *w, uint32_t k) {
   for (uint32_t i = 0; i < p->n_variables; i++)
     for (uint32_t n = 0; !p->variable[i]->is_const && n < p->variable[i]->length; n++)
       holes_make(&w->row, p->variable[i]->first_slot + n);
-  w->undo_before(w, k);
+  for (uint32_t i = 0; i < p->n_own_channels; i++) {
+    const struct ir_channel *c = s->channel[i];
+    if (s->is_named[i])
+      holes_set(&w->row, c->handle->first_slot + c->handle_element,
+                values_cut_one((int32_t)(first_channel(w, p->index) + i), c->handle->type));
+    if (c->capacity > 0)
+      holes_make(&w->row, c->count_slot);
+  }
+  fill_channels(w, k, 0);
   holes_take_back(&w->row, mark);
 }

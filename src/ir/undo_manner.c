@@ -228,16 +228,41 @@ static void operate(struct manner *m, const struct small_step *s) {
   }
 }
 
-/* Its variables are holes, which nothing tells. */
+/* All that a channel may have held. */
+static void try_contents(struct manner *m, const struct ir_channel *c) {
+  uint64_t messages = 1, contents = 1;
+  for (uint32_t i = 0; i < c->n_fields; i++)
+    messages = undo_times(messages, values_of_field(m, c, i));
+  for (uint32_t n = 0; n < c->capacity; n++)
+    contents = undo_plus(undo_times(contents, messages), 1);
+  try_values(m, contents);
+  m->changes += 3 + (uint64_t)c->capacity * c->n_fields;
+  m->limited |= undo_times(m->ways, m->changes) > UNDO_MOST_TRIED;
+}
+
+/* Whether the slot has the number of one of its channels at all times. */
+static bool is_name(const struct apart_seat *seat, uint32_t slot) {
+  for (uint32_t i = 0; i < seat->seat->process->n_own_channels; i++)
+    if (seat->is_named[i] &&
+        seat->channel[i]->handle->first_slot + seat->channel[i]->handle_element == slot)
+      return true;
+  return false;
+}
+
+/* Nothing tells what its variables and channels had. */
 static void end_process(struct manner *m, const struct small_step *s) {
   uint64_t at[TS_MAX_BYTES / 8] = {0}, hole[TS_MAX_BYTES / 64] = {0};
   struct holes_change change[1];
   struct holes row = {m->u->shape, (uint8_t *)at, hole, change, 0, false};
+  const struct apart_seat *seat = &m->u->seats->apart->seat[s->process->index];
   holes_set(&row, s->process->location_slot, (int32_t)s->edge->from);
+  for (uint32_t i = 0; i < s->process->n_own_channels; i++)
+    try_contents(m, seat->channel[i]);
   for (uint32_t i = 0; i < s->process->n_variables; i++) {
     const struct ir_variable *v = s->process->variable[i];
     for (uint32_t k = 0; !v->is_const && k < v->length; k++)
-      try_values(m, values_count(bounds_at(m->u->bounds, v->first_slot + k, row.at)));
+      if (!is_name(seat, v->first_slot + k))
+        try_values(m, values_count(bounds_at(m->u->bounds, v->first_slot + k, row.at)));
   }
 }
 
@@ -314,15 +339,6 @@ static void fill(struct manner *m, const struct ir_action *action) {
   m->limited |= m->ways > UNDO_MOST_TRIES || n * m->ways > UNDO_MOST_FILLED;
 }
 
-/* The end of a process that leaves messages, which nobody knows any more. */
-static bool leaves_messages(const struct undo *u, const struct ir_action *action) {
-  const struct ir_process *p = action->move->process;
-  bool any = false;
-  for (uint32_t i = 0; u->seats != NULL && i < p->n_own_channels; i++)
-    any |= u->seats->apart->seat[p->index].channel[i]->capacity > 0;
-  return any && (action->move->edge->flags & IR_ENDS) != 0;
-}
-
 struct undo_manner undo_manner(const struct undo *u, uint32_t action) {
   const struct small_steps *steps = &u->steps[action];
   struct hole hole[UNDO_MOST_TEMPORARIES];
@@ -330,8 +346,7 @@ struct undo_manner undo_manner(const struct undo *u, uint32_t action) {
   struct manner m = {.u = u, .hole = hole, .seen = seen, .ways = 1};
   if (u->actions->at[action].n_moves == 0)
     return (struct undo_manner){UNDO_LIMITED, undo_common_ways(u)};
-  if (steps->more || steps->n_temporaries > UNDO_MOST_TEMPORARIES ||
-      leaves_messages(u, &u->actions->at[action]))
+  if (steps->more || steps->n_temporaries > UNDO_MOST_TEMPORARIES)
     return (struct undo_manner){UNDO_CANNOT, 0};
   for (uint32_t k = steps->n; k > 0; k--)
     undo_step(&m, &steps->at[k - 1]);

@@ -32,13 +32,9 @@ static bool steps_are_taken(const struct small_steps *steps) {
   return taken;
 }
 
-/* What is in its channels when a process ends nobody knows any more. */
-static bool end_is_taken(const struct ways *w, const struct ir_move *move) {
-  const struct apart_seat *seat = &w->u->seats->apart->seat[move->process->index];
-  for (uint32_t i = 0; (move->edge->flags & IR_ENDS) && i < move->process->n_own_channels; i++)
-    if (seat->channel[i]->capacity > 0)
-      return false;
-  return true;
+/* Only the interpreter gives its channels back to a process that has ended. */
+static bool end_is_taken(const struct ir_move *move) {
+  return !(move->edge->flags & IR_ENDS) || move->process->n_own_channels == 0;
 }
 
 /* What else its effects work out must neither fail nor ask for more than the row. */
@@ -74,7 +70,7 @@ static bool is_taken(const struct ways *w, uint32_t action) {
   return move->process->provided == NULL && !ways_is_checked(w, move->process, e) &&
          steps_are_taken(&w->u->steps[action]) && effects_are_taken(e) &&
          operation_is_taken(e->operation, w->u->seats->apart->constant[action]) &&
-         end_is_taken(w, move) && !ways_has_escapes(move->process, e->from) &&
+         end_is_taken(move) && !ways_has_escapes(move->process, e->from) &&
          ways_condition(w, move, &asked);
 }
 

@@ -7,6 +7,6 @@ test('backward from common steps', python, args: [files('random_models.py'), '--
   suite: 'soundness', timeout: 240)
 test('backward from every state in Promela', python,
   args: [files('random_models.py'), '--back', back, '--kind', 'promela', '--count', '40'], suite: 'soundness', timeout: 240)
-test('backward from small models in Promela', back, args: ['-u', '0', files('again.pml', 'born.pml', 'given.pml', 'no-message.pml')], suite: 'soundness')
+test('backward from small models in Promela', back, args: ['-u', '0', files('again.pml', 'born.pml', 'given.pml', 'left.pml', 'no-message.pml')], suite: 'soundness')
 test('backward from small models', back, args: files('alone.dve', 'common.dve', 'failing.dve', 'full.dve', 'index.dve', 'never.dve', 'same.dve', 'turns.dve'),
   suite: 'soundness')

@@ -114,6 +114,8 @@ class Tiny:
     def text(self):
         r = self.r
         head = "unsigned g : 2; bit a[2]; chan c = [%d] of { bit };\n" % self.capacity
+        if r.random() < 0.05:  # seldom: the variable of its channel has eight bits
+            return head.replace("chan", "active proctype P() { bit v; chan") + self.body() + " }\n"
         if r.random() < 0.5:
             return head + "".join("active proctype %s() { bit v; %s }\n" % (name, self.body()) for name in "PQ")
         run = r.choice(["run P(%s); %s", "atomic { run P(%s); %s }", "g = run P(%s); %s", "if :: run P(%s) :: run Q() fi; %s"])

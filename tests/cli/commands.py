@@ -249,6 +249,9 @@ def check_what_goes_backward(t):
     t.file("m.pml", "chan c = [0] of { byte }; chan d = [2] of { byte }; byte x; proctype P() { byte v; do :: atomic { c?v; if :: v > 1 -> d!v :: else -> x = v fi }"
            " :: d_step { x > 0; x-- } :: break od } active proctype Q() { run P(); do :: atomic { x == 0; c!x + 1 } :: c!2 :: d?_ od }")
     assert "counted     14 of 15 actions by compiled code\n" in t.run("info", "--backward", "m.pml").stdout, t.run("info", "--backward", "m.pml").stdout
+    # Of two messages it may leave none, one or two: 1 + 2 + 4.
+    t.file("left.pml", "active proctype P() { chan d = [2] of { byte }; do :: d!3 :: d!4 :: break od }")
+    assert "undone by trying up to 7 states\n" in t.run("info", "--backward", "left.pml").stdout
     t.file("claim.dve", BACKWARD.replace("system async;", "process N { state n; init n; accept n; trans n -> n {}; }\nsystem async property N;"))
     assert "yes, but not while a claim is checked: " in t.run("info", "--backward", "claim.dve").stdout
     assert json.loads(t.run("info", "--backward", "--json", "-", "claim.dve").stdout)["backward"]["only_without_claims"]

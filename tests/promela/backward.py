@@ -32,8 +32,11 @@ CASES = {
     "ends-unknown": ("int x; active proctype P() { int k; do :: x < 9 -> k = x * 1000; x++ :: x > 5 -> break od }", 36, 0, 13),
     "runs": ("byte x; proctype P(byte a, b) { byte k = a + b; x = x + k } init { atomic { run P(1, 2); run P(3, 4) } }", 9, 3, 0),
     "runs-number": ("byte n; proctype P() { skip } init { n = run P(); (_nr_pr == 1); n = run P() }", 9, 0, 0),
-    "own-channel": ("proctype P(chan c) { byte v; c?v } init { chan d = [1] of { byte }; run P(d); d!7 }", 6, 0, 2),
-    "own-ends": ("proctype P() { chan d = [1] of { byte }; d!7 } init { run P() }", 5, 0, 2),
+    "own-channel": ("proctype P(chan c) { byte v; c?v } init { chan d = [1] of { byte }; run P(d); d!7 }", 6, 0, 1),
+    "own-ends": ("proctype P() { chan d = [1] of { byte }; d!7 } init { run P() }", 5, 0, 0),
+    "own-several": ("proctype P() { chan d[2] = [2] of { byte }; chan e = [0] of { bit }; if :: d[1]!7 :: d[1]!8 fi; d[0]!1 }"
+                    "init { chan f = [1] of { bit }; run P() }", 8, 0, 0),
+    "own-too-many": ("active proctype P() { chan d = [8] of { bit }; do :: d!0 :: d!1 :: break od }", 1023, 0, 1),
     "handshake": ("chan c = [0] of { byte, bit }; byte x; active proctype P() { do :: c!x,1 :: c!2,0 od }"
                   "active proctype Q() { byte v; do :: c?v,1 -> x = (v + 1) % 3 :: c?v,0 od }", 9, 5, 0),
     "handshake-keeps": ("chan c = [0] of { byte }; byte x; active proctype P() { do :: c!x; x = 1 od }"
