@@ -10,8 +10,8 @@
  *
  * Before the first step the guards fill holes in the same way, and those that are still left
  * take each value that their slot may have with these locations. Where an action may be a model
- * error, or others may have to go first, each row is then fired forward by the code of the
- * model, and is a predecessor only if that leads to the state.
+ * error, each row is then fired forward by the code of the model, and is a predecessor only if
+ * that leads to the state.
  *
  * States that can never be reached are left out where the bounds show it. Where a hole may have
  * too many values the answer is that it cannot be told.

@@ -143,10 +143,27 @@ static bool hide(struct walk *w) {
   return true;
 }
 
+static bool is_committed(const struct walk *w, const struct ir_process *p) {
+  return !p->is_property &&
+         p->location[holes_value(&w->row, p->location_slot)].flags & IR_COMMITTED;
+}
+
+/* Whether nobody else had to go first. Locations are never holes, so this is the same for all
+ * values of these; and both sides of a handshake are committed, or none. */
+static bool has_turn(const struct walk *w) {
+  const struct ir_model *m = w->u->model;
+  if (!w->u->commits || is_committed(w, w->u->actions->at[w->action].move->process))
+    return true;
+  for (uint32_t p = 0; p < m->n_processes; p++)
+    if (is_committed(w, m->process[p]))
+      return false;
+  return true;
+}
+
 void undo_begin(struct walk *w) {
   const uint32_t mark = w->row.n_changes;
-  if (hide(w) && may_be_reached(w) && guards_hold(w) && may_be_reached(w) && stored_may_be(w) &&
-      goes_together(w))
+  if (has_turn(w) && hide(w) && may_be_reached(w) && guards_hold(w) && may_be_reached(w) &&
+      stored_may_be(w) && goes_together(w))
     fill(w);
   holes_take_back(&w->row, mark);
 }

@@ -21,13 +21,18 @@ static const char *why_not(const struct ir_model *m, const struct ts_shape *shap
   return NULL;
 }
 
-/* No location is committed, and each message has all of its fields. */
+static bool any_committed(const struct ir_model *m) {
+  for (uint32_t p = 0; p < m->n_processes; p++)
+    for (uint32_t i = 0; i < m->process[p]->n_locations; i++)
+      if (m->process[p]->location[i].flags & IR_COMMITTED)
+        return true;
+  return false;
+}
+
+/* Each message has all of its fields. */
 static bool is_plain(const struct ir_model *m) {
   for (uint32_t p = 0; p < m->n_processes; p++) {
     const struct ir_process *process = m->process[p];
-    for (uint32_t i = 0; i < process->n_locations; i++)
-      if (process->location[i].flags & IR_COMMITTED)
-        return false;
     for (uint32_t i = 0; i < process->n_edges; i++) {
       const struct ir_edge *e = &process->edge[i];
       if (e->sync != IR_NO_SYNC && e->channel->capacity > 0 &&
@@ -131,6 +136,7 @@ static void open_plain(struct undo *u, const struct ir_model *m,
   if (!m->synchronous || m->assumed != NULL)
     u->pairs = pairs_find(m, &moving, shape, steps, u->bounds, NULL);
   u->is_plain = is_plain(m);
+  u->commits = any_committed(m);
 }
 
 struct undo *ir_undo(const struct ir_model *m, const struct ir_actions *actions,

@@ -61,7 +61,8 @@ struct undo {
   const uint32_t *first;     /* by process: its locations in `start` */
   const uint32_t *start; /* by location: where the actions that lead there begin in `order` */
   const uint32_t *order;
-  bool is_plain;     /* an action is done wherever its guards hold, and no step fails */
+  bool commits;  /* some location is committed */
+  bool is_plain; /* an action is done where it has its turn, guards hold, and no step fails */
   uint32_t patience; /* so many times as many values as said above, and its square of rows */
   const struct undo *all; /* the same, but that nothing is known of what can be reached */
   bool *compiled;         /* by action: what is before it is counted by compiled code; */

@@ -181,6 +181,11 @@ def check_before_in_interactive_runs(t):
            " s -> t { guard x == 1; effect x = 0, y = 0, z = 0; }; } system async;")
     out = t.run("sim", "-i", "p.dve", give="1\nb\nq\n").stdout
     assert "16842752 events lead here, from 16777216 states, reachable or not" in out and out.count("       …") == 1, out
+    # While Q is committed, only the second edge of P can have been taken.
+    t.file("c.dve", "byte x, y, z; process P { state s, c, t; init c; commit c; trans s -> t { effect x = 0; },"
+           " c -> t { effect x = 0, y = 0, z = 0; }; } process Q { state c, d; init c; commit c; trans c -> d {}; } system async;")
+    out = t.run("sim", "-i", "c.dve", give="1\nb\nq\n").stdout
+    assert "16777216 events lead here, from 16777216 states, reachable or not" in out, out
     t.file("m.pml", "byte x; int y; active proctype P() { x = 1; y = 1 }")
     out = t.run("sim", "-i", "m.pml", give="1\nb\n1\nb\nq\n").stdout
     assert "256 events lead here, from 256 states, reachable or not" in out, out
