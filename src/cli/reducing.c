@@ -205,7 +205,7 @@ void reducing_choose(struct loaded *l, struct search_options *search,
                      struct rules_case *judged) {
   const bool merges = (l->reductions & IR_MERGE) != 0;
   reducing_choose_kind(search, judged, search->reduce.kind);
-  if (!l->how.backward) /* merged steps cannot be undone */
+  if (!l->how.backward) /* a chain of steps takes more to undo than one step */
     choose_of_model(l, judged, IR_MERGE, RULES_MERGED);
   choose_of_model(l, judged, IR_DEAD, 0);
   l->merges_unless_counted = !merges && (l->reductions & IR_MERGE);

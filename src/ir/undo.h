@@ -1,7 +1,6 @@
 /* undo.h - compiled models go backward: which events lead to a state. See undo.c.
  *
- * For models whose steps are not merged. Where processes come and go, see undo_seats.c; where
- * all move at once, undo_common.c.
+ * Where processes come and go, see undo_seats.c; where all move at once, undo_common.c.
  */
 #ifndef CAIRN_IR_UNDO_H
 #define CAIRN_IR_UNDO_H

@@ -6,8 +6,6 @@
 static const char *why_not(const struct ir_model *m, const struct ts_shape *shape) {
   if (shape->n_slots > TS_MAX_BYTES)
     return "its states are too long";
-  if (m->n_merged > 0)
-    return "some of its steps are merged";
   if (m->embedded != NULL)
     return "it has text in C";
   if (m->uses_last)

@@ -294,6 +294,13 @@ def check_common_steps_go_backward(t):
     assert answer["states"]["stored"] == 25, answer["states"]
 
 
+def check_merged_steps_go_backward(t):
+    t.file("m.pml", "byte g; active [2] proctype P() { byte k; k = 1; k++; g++; k = 0 }")
+    kept, gone = (json.loads(t.run("check", "--reduce", "merge", *more, "--json", "-", "m.pml").stdout)
+                  for more in ([], ["--forget", "pseudo-root", "--self-check"]))
+    assert gone["merged"] and gone["states"]["stored"] < gone["states"]["visited"] == kept["states"]["stored"], gone
+
+
 def check_graph(t):
     t.file("m.dve", LOCKS)
     dot = t.run("graph", "m.dve").stdout

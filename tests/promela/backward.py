@@ -7,7 +7,7 @@ Random models, or with --cases those below, or with --shared the smallest ones o
 come (--forget pseudo-root), in several orders: states visited, events, deadlocks and errors must be the same, and
 none be visited again. --self-check lists all states before each that is found: the one that it was found from must be
 among them, each must lead there, and they must be as many as are counted. With --store comback:backward states are
-found again by undoing events: the figures must be the same, too. All of that also with dead variables set to zero. --turns: breadth-first with --forget pseudo-root, and of the other
+found again by undoing events: the figures must be the same, too. All of that also with dead variables set to zero, and one way with merged steps. --turns: breadth-first with --forget pseudo-root, and of the other
 ways one for each model, by turns. What the model says that it cannot do is skipped.
 """
 import argparse
@@ -87,10 +87,14 @@ def ask(args, path, *extra):
     return "; ".join(wrong) or answer
 
 
-def differences(args, path, plain, reduce, turn):
+def ways_of(args, turn):
+    return [WAYS[0], WAYS[1 + turn % (len(WAYS) - 1)]] if args.turns else WAYS
+
+
+def differences(args, path, plain, reduce, ways):
     """Sentences, and of how many states the number before them could not be told."""
     found, full = [], None
-    for order, words in [WAYS[0], WAYS[1 + turn % (len(WAYS) - 1)]] if args.turns else WAYS:
+    for order, words in ways:
         check = ["--self-check"] if words[1] == "pseudo-root" and order == "bfs" else []
         answer = ask(args, path, "--order", order, *words, *check, *reduce)
         if answer is None:
@@ -117,10 +121,14 @@ def compare(args, path, name, turn=0):
         return name, "failed", [plain], None
     if plain is None or plain.get("limit"):
         return name, "skipped", [], None
-    found, full = differences(args, path, plain, [], turn)
+    found, full = differences(args, path, plain, [], ways_of(args, turn))
     dead = ask(args, path, *REDUCE)
     if isinstance(dead, dict) and not dead.get("limit"):
-        found += differences(args, path, dead, REDUCE, turn + 1)[0]
+        found += differences(args, path, dead, REDUCE, ways_of(args, turn + 1))[0]
+    merge = ["--reduce", "merge,dead" if turn % 5 > 2 else "merge"]
+    merged = ask(args, path, *merge)
+    if isinstance(merged, dict) and not merged.get("limit"):
+        found += differences(args, path, merged, merge, [WAYS[turn // 2 % len(WAYS) if turn % 2 else 0]])[0]
     if found and args.keep:
         os.makedirs(args.keep, exist_ok=True)
         shutil.copy(path.split("\n")[0], os.path.join(args.keep, "%s.pml" % name))
