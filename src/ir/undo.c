@@ -464,7 +464,7 @@ uint32_t undo_event(const struct undo *u, const struct ts *ts, const uint8_t *st
     return undo_one(&w, &event);
   const struct ir_move *move = u->actions->at[event.action].move;
   if (u->model->synchronous
-          ? move != NULL /* an edge never fires alone */
+          ? event.action + 1 != u->actions->n /* an edge never fires alone */
           : holes_value(&w.row, move->process->location_slot) != (int32_t)move->edge->to)
     return 0;
   w.only = &event;
