@@ -98,7 +98,8 @@ soundness: all
 	@for way in por por:alone por:chosen por:stubborn; do python3 tests/soundness/por.py --cairn build/cairn --reduce $$way --most 200000 || exit 1; done
 	@tests/soundness/once.py --cairn build/cairn --dve 20000 --nets 60 --promela 100 --limits
 	@tests/soundness/once.py --cairn build/cairn --dve 20000 --nets 60 --promela 100 --pilot
-	@tests/backward/random_models.py --count 1000
+	@for kind in mixed sync promela; do tests/backward/random_models.py --kind $$kind --count 1000 || exit 1; done
+	@for kind in mixed promela; do tests/backward/random_models.py --lists --kind $$kind --count 1000 || exit 1; done
 	@tests/soundness/independence.py --cairn build/cairn --most 10000
 
 walk:

@@ -1,6 +1,6 @@
 /* back.c - going backward from every state, against going forward from every state.
  *
- *   back [-n STATES] [-w WORK] [-u STATES] MODEL…
+ *   back [-l] [-n STATES] [-w WORK] [-u STATES] MODEL…
  *
  * All states that the types of a small model have room for are listed, reachable or not, and
  * each is fired forward. So all events that lead to each state are known, and are compared with
@@ -12,7 +12,7 @@
  * nothing of a value takes as long as there are values of its type, so backward not all states
  * are looked at, but WORK (4,000,000) divided by their number (an eighth of that where a
  * variable has more than eight bits), spread over all, and as many of those that are reachable.
- * With -u it fails if more than so many lists cannot be told.
+ * With -u it fails if more than so many lists cannot be told. With -l lists are compiled.
  */
 #include "rows.h"
 
@@ -24,6 +24,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+static bool compiles_lists;
 
 struct link { /* an event from one state to another */
   uint32_t to, from;
@@ -275,7 +277,8 @@ static bool compare_counted(const char *path, struct space *s, struct list *list
     if (!read_told(s, list, to))
       return wrong(path, to, "no state", 0, 0);
     return compare(path, s, to, list, true) &&
-           compare_numbers(path, s, to, list, BEFORE_COUNTED);
+           ((compiles_lists && !s->reachable[to]) || /* products are not compiled */
+            compare_numbers(path, s, to, list, BEFORE_COUNTED));
   }
 }
 
@@ -347,6 +350,7 @@ static void run_model(const char *path, struct ir_model *model, struct budget *b
   struct native_failure failure;
   const struct native_options options = {.compiler = NATIVE_TCC, .cache = ""};
   model->wants_backward = true;
+  model->wants_lists = compiles_lists;
   struct native *native = native_open(model, &options, budget, &failure);
   if (native == NULL)
     totals.passed_over++;
@@ -382,7 +386,8 @@ static void run(const char *path) {
 }
 
 int main(int argc, char **argv) {
-  int first = 1;
+  compiles_lists = argc > 1 && strcmp(argv[1], "-l") == 0;
+  int first = 1 + compiles_lists;
   for (; first + 1 < argc && argv[first][0] == '-'; first += 2)
     *(argv[first][1] == 'n'   ? &most
       : argv[first][1] == 'u' ? &untold

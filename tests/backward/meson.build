@@ -10,3 +10,7 @@ test('backward from every state in Promela', python,
 test('backward from small models in Promela', back, args: ['-u', '0', files('again.pml', 'born.pml', 'given.pml', 'left.pml', 'no-message.pml')], suite: 'soundness')
 test('backward from small models', back, args: files('alone.dve', 'common.dve', 'failing.dve', 'full.dve', 'index.dve', 'never.dve', 'same.dve', 'turns.dve'),
   suite: 'soundness')
+foreach kind : ['mixed', 'promela']
+  test('backward by compiled lists, ' + kind, python, suite: 'soundness', timeout: 240,
+    args: [files('random_models.py'), '--back', back, '--lists', '--kind', kind, '--count', (60 / few).to_string(), '--work', '400000'])
+endforeach

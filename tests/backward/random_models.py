@@ -160,6 +160,7 @@ def main():
     parser.add_argument("--work", default="4000000")
     parser.add_argument("--seconds", type=float)
     parser.add_argument("--keep")
+    parser.add_argument("--lists", action="store_true", help="compile lists, too")
     args = parser.parse_args()
     began, status = time.monotonic(), 0
     with tempfile.TemporaryDirectory() as folder:
@@ -173,7 +174,7 @@ def main():
                 paths.append(os.path.join(folder, "%d.%s" % (seed, ending)))
                 with open(paths[-1], "w", encoding="ascii") as f:
                     f.write(text)
-            status |= subprocess.run([args.back, "-w", args.work, *paths], check=False).returncode
+            status |= subprocess.run([args.back, *(["-l"] if args.lists else []), "-w", args.work, *paths], check=False).returncode
             for path in [] if args.keep else paths:
                 os.unlink(path)
     return 1 if status else 0
