@@ -98,17 +98,17 @@ static void loop_bits(struct before *b, struct before_slot *at, bool last,
   at->checked = last;
 }
 
-/* Many values: from the least to the largest. */
+/* Many values: from the least to the largest, which may be the largest of 32 bits. */
 static void loop_values(struct before *b, struct before_slot *at, const struct values *values) {
   const uint32_t name = b->names++;
-  char value[16];
-  snprintf(value, sizeof value, "x%u", name);
+  char value[24];
+  snprintf(value, sizeof value, "(int32_t)x%u", name);
   if (values_count(values) > most_turns(b)) {
     emit_line(b->e, "return TS_NONE;");
     b->over = true;
     return;
   }
-  emit_line(b->e, "for (int32_t x%u = %d; x%u <= %d; x%u++) {", name, (int)values->low, name,
+  emit_line(b->e, "for (int64_t x%u = %d; x%u <= %d; x%u++) {", name, (int)values->low, name,
             (int)values->high, name);
   before_open(b);
   const uint64_t width = (uint64_t)((int64_t)values->high - values->low) + 1;
