@@ -86,6 +86,17 @@ def check_memory_limit(t):
             assert t.run(command, "--memory", size, "m.dve", status=None).returncode in ((2,) if small else (0, 3))
 
 
+def check_pseudo_root_caches_breadth_first_when_memory_is_short(t):
+    """z is never 1, which no analysis sees: so each state waits for one that is not reached."""
+    if t.is_sanitized():
+        return  # the program itself takes more than this budget there
+    t.file("m.dve", """int x, y, z; process P { state s; init s; trans
+        s -> s { guard y == 0 && x < 20000; effect x = x + 1; }, s -> s { guard y < 100; effect y = y + 1; },
+        s -> s { guard z == 1; effect z = 0; }, s -> s { guard x * y == 20011; effect z = 1; }; } system async;""")
+    got = t.check("--forget", "pseudo-root", "--memory", "24M", "--compiler", "tcc", "m.dve")["states"]
+    assert got["visited"] == 20001 * 101 > got["peak_stored"], got
+
+
 def check_a_want_of_memory_comes_with_advice(t):
     """Whatever the store in use: what each exact store would take for the states found, and what else there is to try."""
     if t.is_sanitized():

@@ -176,7 +176,8 @@ static bool turn_on(struct shortage *s) {
   return true;
 }
 
-/* All closed states become candidates, as far as there is memory to say so. */
+/* Closed states become candidates, as far as a quarter of the free memory lists them: the tree
+ * needs the rest. */
 static bool gather(struct shortage *s) {
   const struct forget_config *config = &s->once->config;
   const struct strategy_facts facts = {0}; /* nothing is known of them */
@@ -184,7 +185,10 @@ static bool gather(struct shortage *s) {
   uint64_t cursor = 0;
   if (!turn_on(s))
     return false;
+  const uint64_t used = budget_used_all(config->budget);
+  const uint64_t most = used + (budget_limit(config->budget) - used) / 4;
   for (uint32_t n;
+       budget_used_all(config->budget) <= most &&
        (n = config->store_kind->each(config->work, &cursor, &s->rows, s->bits)) > 0;)
     for (uint32_t i = 0; i < n; i++)
       if ((s->bits[i] & SHORTAGE_CLOSED) &&

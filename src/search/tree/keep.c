@@ -143,10 +143,14 @@ bool tree_begin(struct tree *tree) {
   return (tree->forget_kind == NULL || tree_begin_forgetting(tree)) && tree_listen(tree);
 }
 
-/* A part of the budget is kept back for the tree and the open states, if there is one. */
+/* A part of the budget is kept back for the tree and the open states, or half of what is
+ * left where the tree is grafted. */
 static void claim_reserve(struct tree *tree) {
   struct budget *budget = tree->worker->search->budget;
   uint64_t part = budget_limit(budget) / RESERVE;
+  const uint64_t left = budget_limit(budget) - budget_used_all(budget);
+  if (tree->grafted && part > left / 2)
+    part = left / 2;
   if (tree->forget != NULL && budget_claim(budget, BUDGET_OTHER, part))
     tree->reserve = part;
 }
@@ -189,12 +193,16 @@ void tree_close(struct search *s) {
 
 /* ---- room -------------------------------------------------------------------------- */
 
+static void return_reserve(struct tree *tree) {
+  if (tree->reserve > 0)
+    budget_return(tree->worker->search->budget, BUDGET_OTHER, tree->reserve);
+  tree->reserve = 0;
+}
+
 /* Memory is short: the store is not to grow any more, and the reserve is free for others. */
 static void save_memory(struct tree *tree) {
   struct worker *w = tree->worker;
-  if (tree->reserve > 0)
-    budget_return(w->search->budget, BUDGET_OTHER, tree->reserve);
-  tree->reserve = 0;
+  return_reserve(tree);
   if (w->figures.stored < tree->most_stored)
     tree->most_stored = w->figures.stored;
 }
@@ -222,7 +230,11 @@ uint64_t tree_room_left(struct tree *tree) {
 bool tree_make_room(struct search *s) {
   struct tree *tree = s->tree;
   uint64_t stored = s->worker->figures.stored, part = stored / 32 + 1;
-  if (tree == NULL || tree->forget == NULL || drop(tree, part) == 0)
+  if (tree == NULL || tree->forget == NULL)
+    return false;
+  if (tree_forgets_once(s->worker))
+    return_reserve(tree); /* listing what may go takes memory */
+  if (drop(tree, part) == 0)
     return false;
   save_memory(tree);
   return true;
