@@ -2,11 +2,11 @@
 """--forget pseudo-root on BEEM models: peaks, beside state caching with as much room; or times, beside forgetting nothing.
 
     pseudo_root.py [--cairn PROGRAM] [--count N] [--least STATES] [--most STATES] [--time SECONDS] [--table FILE] [--times N]
-                   [--forget WAY]
+                   [--forget WAY] [--promela]
 
 For --count (40) BEEM models, spread over all of --least (1,000) to --most (30,000) states: the most states stored at a time with
 pseudo-root, breadth-first, or with what --forget says; then --forget cache of that size in the orders bfs and dfs: visits for each state,
-or that it gave up. Visits are given up at ten for each state.
+or that it gave up. Visits are given up at ten for each state. --promela: models in Promela instead.
 
 --times N: of the same models the processor time without forgetting and with pseudo-root, breadth-first, the least of N runs of each,
 which take turns: of the whole run; and of the search alone, which is what is left without the time of a run that stops at
@@ -97,8 +97,10 @@ def main():
     parser.add_argument("--forget", default="pseudo-root")
     parser.add_argument("--table")
     parser.add_argument("--times", type=int)
+    parser.add_argument("--promela", action="store_true")
     args = parser.parse_args()
-    args.cairn, args.promela = os.path.abspath(args.cairn), -1
+    args.cairn = os.path.abspath(args.cairn)
+    args.dve, args.promela = (-1, args.dve) if args.promela else (args.dve, -1)
     if not os.path.isdir(SHARED):
         print("skipped: no models at " + SHARED)
         return
