@@ -18,6 +18,7 @@ import os
 import statistics
 import subprocess
 import sys
+import time
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(__file__))), "tests", "soundness"))
 import models as reference  # noqa: E402
@@ -48,12 +49,14 @@ def measure(args, words):
 
 
 def seconds(args, words):
-    """Processor time of one run."""
+    """Processor time of one run; None if it fails, or takes --time."""
+    began = time.monotonic()
     with open(os.devnull, "w", encoding="utf-8") as null:
-        process = subprocess.Popen([args.cairn, "check", *words, "--keep-going", "--trail", os.devnull, "-q", *PLAIN], stdout=null, stderr=null)
+        process = subprocess.Popen([args.cairn, "check", *words, "--keep-going", "--trail", os.devnull, "-q", "--time", str(args.time), *PLAIN],
+                                   stdout=null, stderr=null)
         _, status, used = os.wait4(process.pid, 0)
     process.returncode = os.waitstatus_to_exitcode(status)
-    return used.ru_utime + used.ru_stime if process.returncode in (0, 1, 3) else None
+    return used.ru_utime + used.ru_stime if process.returncode in (0, 1, 3) and time.monotonic() - began < args.time else None
 
 
 def times(args, words):
