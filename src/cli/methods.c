@@ -206,8 +206,7 @@ static const char *read_progress(struct methods *m, struct loaded *l, const char
   }
 }
 
-/* Whether a search that goes backward is likely to list predecessors, not only to count them.
- */
+/* Whether a search that goes backward is likely to list predecessors, not only count them. */
 static bool lists_often(const struct options *o, const struct search_options *search) {
   return search->forget.cache_size > 0 || o->value[OPTION_MEMORY].given ||
          (search->order.kind->traits & FRONTIER_COUNTED) ||

@@ -8,7 +8,7 @@
 static int32_t found(void *context, uint8_t *row, uint32_t action) {
   struct walk *w = context;
   uint8_t *const state = w->row.at;
-  if (++w->tries > UNDO_MOST_TRIES)
+  if (!undo_may_fire(w))
     return 1;
   w->row.at = row;
   w->action = action;

@@ -33,8 +33,7 @@ static struct native_failure keep_reason(struct arena *arena, struct reason *rea
   return kept;
 }
 
-/* ---- going backward, where compiled code only counts --------------------------------------
- */
+/* ---- going backward ---------------------------------------------------------------------- */
 
 static int32_t predecessors(const struct ts *ts, const uint8_t *state, uint32_t length,
                             struct ts_event *cursor, struct ts_batch *out) {

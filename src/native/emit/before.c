@@ -8,9 +8,8 @@
  * what the code has undone leads there, and where working something out could be a model error,
  * that is tested.
  *
- * An action that is not taken here (an index that is an element
- * of its own array, what grows too large) is counted by undo.c. Counts of both are the same,
- * where both can tell one.
+ * An action that is not taken here (an index that is an element of its own array, what grows
+ * too large) is left to undo.c. Counts of both are the same, where both can tell one.
  *
  * Where lists are compiled, each action has a second function. It is printed in the same way,
  * but has a loop for every hole, and hands on each row.

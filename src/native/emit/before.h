@@ -82,8 +82,8 @@ struct before {
   struct {
     uint32_t *at;
     uint32_t n, capacity;
-  } lost;     /* slots of a received message of which nobody knows what they had */
-  bool lists; /* the function in hand lists rows, all of which is there; else it counts them */
+  } lost;         /* slots of a received message of which nobody knows what they had */
+  bool lists;     /* the function in hand lists whole rows; else it counts them */
   uint32_t first; /* the action that its events begin with */
   bool fails;     /* the compiler does not take this action */
   bool over;      /* what follows is never reached */
@@ -103,8 +103,7 @@ struct before before_open_model(struct emit *, struct undo *);
 bool before_print(struct before *, const struct ir_action *, const struct small_steps *,
                   uint32_t first, uint32_t number);
 
-/* ---- before_call.c ------------------------------------------------------------------------
- */
+/* ---- before_call.c --------------------------------------------------------------------- */
 
 /* Print what n_compiled(), or (b->lists) list_compiled(), begins and ends with. */
 void before_head(struct before *);

@@ -117,8 +117,7 @@ static void loop_values(struct before *b, struct before_slot *at, const struct v
   before_set(b, at, value);
 }
 
-/* What a hole may have where the step in hand is. Whoever asks sees to it that it has no other.
- */
+/* What a hole may have where the step in hand is. The caller rejects other values. */
 static struct values bound(const struct before *b, struct before_slot *at) {
   const bool is_first = before_is_first(b, at);
   at->is_bounded = is_first && at->array == NULL;

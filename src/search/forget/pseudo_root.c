@@ -12,10 +12,10 @@
  * Every state is visited once. Each counted event is one event of one state. One from a state
  * that is reachable comes once, when that state is expanded, as by induction each has been
  * once; so before the last one has come the state is stored, and all of them find it there.
- * What is counted too much (states before it that can never be reached, events that a
- * reduction leaves out) keeps a state, and changes nothing else: a search with a reduction
- * looks up what it would without this one, and finds the same. Should an event come that was
- * not counted, for a mistake of the model, the state stays, too.
+ * What is counted too much, for states before it that are never reached, keeps a state and
+ * changes nothing else. Events that a reduction leaves out are taken off where that can be done
+ * (tree/unfired.c). Should an event come that was not counted, for a mistake of the model, the
+ * state stays, too.
  *
  * The counter has the bits that the largest number needs, as far as a bound is known, and
  * seven else, beside the one for a closed state. If they do not suffice, or the number
