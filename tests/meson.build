@@ -26,6 +26,7 @@ subdir('soundness')
 subdir('backward')
 subdir('effects')
 subdir('checkpoint')
+subdir('compat')
 subdir('docs')
 
 root = meson.project_source_root()

@@ -1,0 +1,112 @@
+"""The commands from which generate.py makes golden files. A release is given those that it accepts."""
+
+HOLDS = "--ltl '[]<>(a == 3) -> []<>(a > 2)'"
+FAILS = "--ltl '<>[](a == 0)'"
+
+# Arguments of `cairn check` that find an error.
+TRAILS = {
+    "dve-invariant": "counters.dve --invariant 'a + c < 4'",
+    "dve-model-error": "handshake.dve",
+    "dve-ltl": f"counters.dve {FAILS}",
+    "dve-hoa": "counters.dve --claim stays.hoa",
+    "dve-auto": "counters.dve --invariant 'a + c < 4' --reduce auto",
+    "promela-assertion": "workers.pml -D LIMIT=3",
+    "promela-invariant": "workers.pml --invariant 'a < 2' --invariant 'b < 2'",
+    "promela-include": "queue.pml",
+    "promela-channels": "queue.pml --send-full lose --end-queues empty",
+    "promela-spin": "queue.pml --spin",
+    "promela-layout": "spawn.pml",
+    "promela-no-claim": "formulas.pml --claim none --invariant 'a < 2'",
+    "promela-never": "never.pml",
+    "promela-progress": "workers.pml --property progress",
+    "promela-hoa": "workers.pml --claim stays.hoa",
+    "promela-hoa-stream": "workers.pml --claim stream.hoa",
+    "promela-generalised": "workers.pml --cycles scc --ltl '<>[](a != 1) || <>[](b != 1)'",
+    "unnamed": "unnamed.pml",
+    "unnamed-2": "unnamed.pml --claim ltl_2",
+    "formulas": "formulas.pml",
+    "formulas-2": "formulas.pml --claim ltl_2",
+    "formulas-3": "formulas.pml --claim ltl_3",
+    "formulas-ltl": f"formulas.pml --claim none {FAILS}",
+    "rendezvous-weak": "fair-rendezvous.pml --fairness weak",
+    "rendezvous-auto": "fair-rendezvous.pml --reduce auto",
+    "endless": "endless-assert.pml",
+    "embedded": "embedded.pml --allow-c",
+    "embedded-ltl": "embedded.pml --allow-c --ltl '<>(b == 1)'",
+    "pnml": "ring.pnml --invariant 'd < 2'",
+    "pnml-ltl": "ring.pnml --ltl '<>(d == 14)'",
+    "pnml-hoa-stream": "ring.pnml --claim stream.hoa",
+    "c": "grid.c --invariant '!corner'",
+    "c-ltl": "grid.c --ltl '<>corner'",
+}
+
+# Arguments of `cairn check` for searches that are saved midway.
+CHECKPOINTS = {
+    "default": "counters.dve",
+    "auto": "counters.dve --reduce auto",
+    "auto-dfs": "counters.dve --reduce auto --order dfs",
+    "migrated": "counters.dve --move-after 20",
+    "late-error": "counters.dve --invariant 'a + b + c < 17' --invariant 'a - -b < 99' --seed 7 --stats",
+    "early-error": "counters.dve --invariant 'a < 1' --keep-going",
+    "edge-lean": "counters.dve --reduce edge-lean",
+    "sleep": "counters.dve --order dfs --reduce sleep:2",
+    "cache": "counters.dve --store full --forget cache,size=900",
+    "sweep-line": "counters.dve --store full --forget sweep-line --progress c",
+    "pseudo-root": "ring.pnml --order best:pseudo-root --forget pseudo-root",
+    "ltl-invariant": f"counters.dve {HOLDS} --invariant 'c < 8'",
+    "hoa": "counters.dve --claim empty.hoa",
+    "promela-hoa": "workers.pml --claim empty.hoa",
+    "promela-define": "workers.pml -D LIMIT=50 --spin",
+    "formulas-named": "formulas.pml --claim named",
+    "formulas-1": "formulas.pml --claim ltl_1",
+    "formulas-2": "formulas.pml --claim ltl_2",
+    "embedded": "embedded.pml --allow-c --keep-going",
+    "pnml": "ring.pnml",
+    "pnml-ltl": f"ring.pnml {HOLDS}",
+    "c": "grid.c",
+}
+
+for store in ["full", "tree", "collapse", "automaton", "comback", "compact:40", "bitstate:3,1M", "bitline:3,1M"]:
+    CHECKPOINTS["store-" + store.split(":")[0]] = f"counters.dve --store {store}"
+for order in ["bfs", "dfs", "bbfs:5", "alt:2,3", "best:a+b", "random"]:
+    CHECKPOINTS["order-" + order.split(":")[0]] = f"counters.dve --order {order}"
+for engine in ["ndfs", "scc", "owcty"]:
+    CHECKPOINTS[engine] = f"counters.dve {HOLDS} --cycles {engine}"
+    CHECKPOINTS[engine + "-auto"] = f"workers.pml {HOLDS} --cycles {engine} --reduce auto"
+for model in ["workers", "atomic", "spinning"]:
+    for reduction in ["none", "merge", "auto"]:
+        name, words = f"{model}-{reduction}", f"{model}.pml" + ("" if reduction == "none" else f" --reduce {reduction}")
+        TRAILS[name] = f"{words} --invariant 'a < 2 || b < 2'"
+        TRAILS[name + "-ltl"] = f"{words} {FAILS}"
+        TRAILS[name + "-weak"] = f"{words} {FAILS} --fairness weak"
+        CHECKPOINTS[name] = words
+        if model != "spinning":  # a liveness verdict would depend on the runs that never leave `atomic`
+            CHECKPOINTS[name + "-ltl"] = f"{words} {HOLDS}"
+            CHECKPOINTS[name + "-weak"] = f"{words} {HOLDS} --fairness weak"
+TRAILS["workers-auto-strong"] = f"workers.pml --reduce auto {FAILS} --fairness strong"
+CHECKPOINTS["workers-auto-strong"] = f"workers.pml --reduce auto {HOLDS} --fairness strong"
+
+# Commands whose JSON keys and value types are recorded.
+JSON = [
+    "check counters.dve",
+    "check counters.dve --store bitstate:3,1M --runs 2",
+    "check counters.dve --order dfs --forget cache,size=900 --reduce edge-lean",
+    "check handshake.dve",
+    "check queue.pml",
+    "check workers.pml --reduce auto",
+    f"check workers.pml {FAILS}",
+    "check ring.pnml",
+    "check counters.dve workers.pml",
+    "info handshake.dve",
+    "info queue.pml",
+    "info ring.pnml",
+    "sim queue.pml --seed 1",
+    "trail queue.pml promela-include.trail",
+]
+
+# Commands whose exit status is recorded.
+COMMANDS = [
+]
+
+# Arguments for the release's example programs, which are linked with the current library.
+CLIENTS = {"verdict": ["handshake.dve", "store=tree"], "functions": []}

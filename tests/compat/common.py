@@ -1,0 +1,70 @@
+"""Shared by generate.py and run.py: a scratch folder with the models, and the stable parts of a result."""
+
+import contextlib
+import json
+import os
+import shlex
+import shutil
+import subprocess
+import tempfile
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+
+
+class Workspace:
+    def __init__(self, cairn, folder):
+        self.cairn, self.folder = Path(cairn).resolve(), folder
+
+    def execute(self, *command):
+        environment = dict(os.environ, XDG_CACHE_HOME=str(self.folder / "cache"))
+        return subprocess.run(command, cwd=self.folder, env=environment, stdin=subprocess.DEVNULL,
+                              capture_output=True, text=True, timeout=120)
+
+    def run(self, arguments):
+        return self.execute(self.cairn, *shlex.split(arguments))
+
+    def json(self, arguments):
+        done = self.run(arguments + " --json -")
+        assert done.returncode != 2, f"cairn {arguments}: {done.stderr}"
+        return json.loads(done.stdout)
+
+    def compile(self, golden, *arguments):
+        """Runs the C compiler with the headers of a release."""
+        done = self.execute(*shlex.split(os.environ.get("CC", "cc")), "-I", golden / "include", *arguments)
+        assert done.returncode == 0, done.stderr
+
+    def client(self, golden, name, arguments, library):
+        """Exit status and counterexample steps of one of a release's example programs."""
+        self.compile(golden, golden / f"{name}.c", library, f"-Wl,-rpath,{library.parent}", "-pthread", "-o", name)
+        done = self.execute(self.folder / name, *arguments)
+        lines = done.stdout.splitlines()
+        return [done.returncode] + [line.split(":")[0] if line.startswith(("verified", "violated")) else line
+                                    for line in lines]
+
+
+@contextlib.contextmanager
+def workspace(cairn):
+    with tempfile.TemporaryDirectory() as folder:
+        shutil.copytree(HERE / "models", folder, dirs_exist_ok=True)
+        yield Workspace(cairn, Path(folder))
+
+
+def summary(answer):
+    """The verdict of a check, and the size of its last search: that of the claim, if there is one."""
+    claims = [claim for claim in answer.get("claims") or [] if claim["name"] is not None]
+    states = claims[-1]["stored"] if claims else answer["states"]["stored"]
+    return {"verdict": answer["verdict"], "error": (answer["error"] or {}).get("kind"), "states": states,
+            "events": (claims[-1] if claims else answer)["events"]}
+
+
+def keys(value, path=""):
+    """Every key path in a JSON value, and for values other than null also "path:type"."""
+    found = {path}
+    if isinstance(value, dict):
+        return found.union(*(keys(item, f"{path}.{key}") for key, item in value.items()))
+    if isinstance(value, list):
+        return found.union(*(keys(item, path + "[]") for item in value))
+    if value is not None:
+        found.add(f"{path}:{ {bool: 'boolean', str: 'string'}.get(type(value), 'number')}")
+    return found

@@ -1,0 +1,88 @@
+#!/usr/bin/env python3
+"""Writes golden/RELEASE from a built checkout of that release: generate.py RELEASE CHECKOUT
+
+Stored files that are already there are kept, so that running it again only adds new cases.
+"""
+
+import json
+import lzma
+import shutil
+import sys
+from pathlib import Path
+
+import cases
+from common import HERE, keys, summary, workspace
+
+
+def store(path, data):
+    if not path.exists():
+        path.write_bytes(data)
+
+
+def trails(w, golden):
+    for name, arguments in cases.TRAILS.items():
+        if w.run(f"check {arguments} --trail {name}.trail").returncode == 1:
+            store(golden / f"{name}.trail", (w.folder / f"{name}.trail").read_bytes())
+            yield name, arguments
+
+
+def checkpoints(w, golden):
+    for name, arguments in cases.CHECKPOINTS.items():
+        # The search saves itself as often as it can, and stops at the limit without saving again.
+        status = w.run(f"check {arguments} --checkpoint {name}.ckpt,0.000001 --max-visits 150").returncode
+        if status == 2:
+            continue
+        store(golden / f"{name}.ckpt.xz", lzma.compress((w.folder / f"{name}.ckpt").read_bytes()))
+        assert w.run(f"check {arguments} --resume {name}.ckpt --json result.json").returncode != 2, name
+        yield name, {"arguments": arguments, "result": summary(json.loads((w.folder / "result.json").read_text()))}
+
+
+def json_keys(w):
+    for arguments in cases.JSON:
+        if w.run(arguments + " --json -").returncode != 2:
+            found = keys(w.json(arguments))
+            typed = {key.split(":")[0] for key in found if ":" in key}
+            yield arguments, " ".join(sorted(found - typed)).strip()
+
+
+def commands(w):
+    for arguments in cases.COMMANDS:
+        with workspace(w.cairn) as fresh:
+            status = fresh.run(arguments).returncode
+        if status != 2:
+            yield arguments, status
+
+
+def bench(w, golden):
+    assert w.run("bench suite.tsv").returncode == 0
+    store(golden / "suite.jsonl", (w.folder / "suite.jsonl").read_bytes().replace(bytes(w.folder) + b"/", b""))
+    shutil.copy(golden / "suite.jsonl", w.folder)
+    return {"suite.tsv": w.run("bench suite.tsv --show --table tsv").stdout}
+
+
+def interfaces(w, golden, checkout):
+    if not (checkout / "include").exists():
+        return {}
+    shutil.copytree(checkout / "include", golden / "include", dirs_exist_ok=True)
+    clients = {}
+    for name, arguments in cases.CLIENTS.items():
+        shutil.copy(checkout / "examples" / f"{name}.c", golden)
+        output = w.client(golden, name, arguments, checkout / "build/src/library/libcairn.so")
+        clients[name] = {"arguments": arguments, "output": output}
+    return {"client": clients, "model": {"grid.c": summary(w.json("check grid.c --invariant !corner --keep-going"))}}
+
+
+def main():
+    golden, checkout = HERE / "golden" / sys.argv[1], Path(sys.argv[2]).resolve()
+    golden.mkdir(parents=True, exist_ok=True)
+    with workspace(checkout / "build/cairn") as w:
+        manifest = {"trail": dict(trails(w, golden)), "checkpoint": dict(checkpoints(w, golden)),
+                    "json": dict(json_keys(w)), "command": dict(commands(w)), "bench": bench(w, golden),
+                    **interfaces(w, golden, checkout)}
+    (golden / "manifest.json").write_text(json.dumps(manifest, indent=1) + "\n")
+    for kind, wanted in [("trail", cases.TRAILS), ("checkpoint", cases.CHECKPOINTS), ("json", cases.JSON)]:
+        print(f"{kind}: {len(manifest[kind])} written; not supported:", *(n for n in wanted if n not in manifest[kind]))
+
+
+if __name__ == "__main__":
+    main()

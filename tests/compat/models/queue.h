@@ -1,0 +1,3 @@
+#ifndef SIZE
+#define SIZE 2
+#endif

@@ -1,0 +1,102 @@
+#!/usr/bin/env python3
+"""Checks that the files, commands and programs of earlier releases still work. See docs/compatibility.md."""
+
+import argparse
+import fnmatch
+import json
+import lzma
+import re
+import shlex
+import shutil
+import sys
+from pathlib import Path
+
+from common import HERE, keys, summary, workspace
+
+
+def same(found, expected):
+    assert found == expected, f"{found}, expected {expected}"
+
+
+def check_trail(w, golden, name, arguments, _):
+    """`cairn trail` succeeds only if every step is enabled and the run ends in the recorded error."""
+    path = golden / f"{name}.trail"
+    text = path.read_text()
+    # Format 1 does not record the options of the model, and no format grants --allow-c.
+    needed = r"(?:-D|--send-full|--end-queues) \S+" if text.startswith("cairn trail 1") else "--allow-c"
+    answer = w.json(" ".join(["trail", arguments.split()[0], shlex.quote(str(path)), *re.findall(needed, arguments)]))
+    same(answer["error"]["kind"], re.search(r"^error (\S+)", text, re.M)[1])
+
+
+def check_checkpoint(w, golden, name, case, _):
+    (w.folder / "saved").write_bytes(lzma.decompress((golden / f"{name}.ckpt.xz").read_bytes()))
+    done = w.run(f"check {case['arguments']} --resume saved --json result.json")
+    assert done.returncode in (0, 1, 3), done.stderr
+    same(summary(json.loads((w.folder / "result.json").read_text())), case["result"])
+
+
+def check_json(w, golden, arguments, expected, _):
+    shutil.copy(golden / "promela-include.trail", w.folder)
+    same(sorted(set(expected.split()) - keys(w.json(arguments))), [])
+
+
+def check_command(w, golden, arguments, status, _):
+    done = w.run(arguments)
+    assert done.returncode == status, f"status {done.returncode}, expected {status}: {done.stderr}"
+
+
+def check_bench(w, golden, suite, table, _):
+    shutil.copy(golden / "suite.jsonl", w.folder)
+    same(w.run(f"bench {suite} --show --table tsv").stdout, table)
+
+
+def check_client(w, golden, name, case, library):
+    same(w.client(golden, name, case["arguments"], library), case["output"])
+    for function in re.findall(r"^CAIRN_EXPORT .*?(cairn_\w+)\(", (golden / "include/cairn/cairn.h").read_text(), re.M):
+        assert re.search(rf" T {function}\b", w.execute("nm", "-D", library).stdout), f"{function} is not exported"
+
+
+def check_model(w, golden, name, expected, _):
+    w.compile(golden, "-shared", "-fPIC", name, "-o", "model.so")
+    same(summary(w.json("check model.so --invariant !corner --keep-going")), expected)
+
+
+CHECKS = {"trail": check_trail, "checkpoint": check_checkpoint, "json": check_json, "command": check_command,
+          "bench": check_bench, "client": check_client, "model": check_model}
+
+
+def all_cases():
+    for golden in sorted((HERE / "golden").iterdir()):
+        for kind, entries in json.loads((golden / "manifest.json").read_text()).items():
+            for name, case in entries.items():
+                yield golden, kind, name, case
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--cairn", required=True)
+    parser.add_argument("--library", type=lambda path: Path(path).resolve(), help="libcairn.so")
+    parser.add_argument("--no-pnml", action="store_true", help="for a build without libxml2")
+    parser.add_argument("pattern", nargs="?", default="*", help="RELEASE/KIND/NAME, with wildcards")
+    options = parser.parse_args()
+    passed = failed = 0
+    for golden, kind, name, case in all_cases():
+        label = f"{golden.name}/{kind}/{name}"
+        if not fnmatch.fnmatch(label, options.pattern):
+            continue
+        if (kind == "client" and not options.library) or (options.no_pnml and ".pnml" in f"{name} {case}"):
+            print(f"SKIPPED {label}: needs {'--library' if kind == 'client' else 'libxml2'}")
+            continue
+        try:
+            with workspace(options.cairn) as w:
+                CHECKS[kind](w, golden, name, case, options.library)
+            passed += 1
+        except (AssertionError, ValueError) as problem:
+            failed += 1
+            print(f"FAILED {label}: {str(problem).strip()}")
+    print(f"{passed} passed, {failed} failed")
+    return failed > 0 or passed == 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
