@@ -7,8 +7,9 @@ In blocks of code, a line that begins with "build/cairn", "cairn" or "$" is a co
 folder with models/ and bench/ in it and must not be refused; after "$" what follows in the block is its
 output, which must be the same but for times and bytes. A line with names in capitals, as MODEL, is a
 synopsis. Everywhere, an option after "cairn COMMAND" is one of that command, `make` has the targets that are
-named, and files that are named are there. README.md and docs/dve.md show models: the one is the file that is
-named, the other is read. docs/json.md has the keys of the JSON object.
+named, and files that are named are there. README.md and dve.md show models: the one is the file that is
+named, the other is read. json.md has the keys of the JSON object. Relative links lead to existing files and
+headings, and docs/README.md links to every page.
 """
 
 import argparse
@@ -158,6 +159,42 @@ def check_words(checked, page, text):
                 checked.fail(where, span, "there is no such file")
 
 
+def prose(text):
+    """The page with its fenced code blocks blanked, so that line numbers stay."""
+    return re.sub(r"(?ms)^```.*?^```", lambda block: "\n" * block.group().count("\n"), text)
+
+
+def anchors(text):
+    """The fragment of each heading, as GitHub derives it: repeated headings get -1, -2 and so on."""
+    names = [re.sub(r"[^\w -]", "", heading.strip().lower()).replace(" ", "-")
+             for heading in re.findall(r"(?m)^#+ (.*)", prose(text))]
+    return {f"{name}-{names[:i].count(name)}" if name in names[:i] else name for i, name in enumerate(names)}
+
+
+def links(text):
+    """The line number and target of each relative link or image outside code."""
+    code = {number + i for number, lines in blocks(text) for i in range(len(lines))}
+    for number, line in enumerate(text.split("\n"), 1):
+        if number not in code:
+            for target in re.findall(r"(?<!\[)\]\((?![a-z]+:)([^)\s]+)", re.sub(r"`[^`]*`", "code", line)):
+                yield number, target
+
+
+def check_links(checked, page, text):
+    here, linked = checked.root / page, set()
+    for number, target in links(text):
+        name, _, fragment = target.partition("#")
+        file = (here.parent / name).resolve() if name else here
+        linked.add(file)
+        if not file.exists():
+            checked.fail(f"{page}:{number}", target, "the link leads to no file")
+        elif fragment and file.suffix == ".md" and fragment not in anchors(file.read_text()):
+            checked.fail(f"{page}:{number}", target, "the linked page has no such heading")
+    if page == "docs/README.md":
+        for file in sorted(set(here.parent.rglob("*.md")) - linked - {here}):
+            checked.fail(page, str(file.relative_to(checked.root)), "the index does not link to this page")
+
+
 def check_models(checked, page, text):
     """The models that pages show."""
     if page == "README.md":
@@ -165,7 +202,7 @@ def check_models(checked, page, text):
         file = re.sub(r"//[^\n]*|/\*.*?\*/", "", (checked.root / shown.group(1)).read_text(), flags=re.DOTALL)
         if shown.group(2).split() != file.split():
             checked.fail(page, shown.group(1), "the model that is shown is not the one in the file")
-    if page == "docs/dve.md":
+    if Path(page).name == "dve.md":
         shown = next(lines for _, lines in blocks(text) if any(line.startswith("system") for line in lines))
         (checked.folder / "shown.dve").write_text("\n".join(shown))
         one_command(checked, page, "cairn check shown.dve")
@@ -173,7 +210,7 @@ def check_models(checked, page, text):
 
 def check_keys(checked, page, text):
     """docs/json.md has the keys of the object of a search, all of them and no others."""
-    if page != "docs/json.md":
+    if Path(page).name != "json.md":
         return
     table, documented = text.split("## `cairn check`")[1].split("\n## ")[0], set()
     for cell in re.findall(r"^\| (`[^|]*) \|", table, re.MULTILINE):
@@ -201,12 +238,13 @@ def main():
     parser.add_argument("page", nargs="*")
     args = parser.parse_args()
     root = args.source.resolve()
-    pages = args.page or ["README.md"] + sorted(str(p.relative_to(root)) for p in (root / "docs").glob("*.md"))
+    pages = args.page or ["README.md"] + sorted(str(p.relative_to(root)) for p in (root / "docs").rglob("*.md"))
     with tempfile.TemporaryDirectory() as folder:
         checked = Checked(args.cairn.resolve(), root, Path(folder), args.verbose)
         for page in pages:
             text = (root / page).read_text()
             check_words(checked, page, text)
+            check_links(checked, page, text)
             check_models(checked, page, text)
             check_keys(checked, page, text)
             for number, lines in blocks(text):
