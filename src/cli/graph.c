@@ -22,8 +22,9 @@
 #include <errno.h>
 #include <string.h>
 
-/* Pictures of more states cannot be read. */
-#define GRAPH_DOT_STATES 100u
+/* Without --max-states, a picture of more states gets a warning, or is refused. */
+#define GRAPH_READABLE   100u
+#define GRAPH_DOT_STATES 1000u
 /* Events from the state of --around, where --depth does not say. */
 #define GRAPH_NEAR       2u
 
@@ -44,9 +45,10 @@ struct explore {
   uint64_t depth, around;
   uint64_t n_found;          /* states that have a number; they are numbered level by level */
   uint64_t level, level_end; /* of the state that is expanded; the next level's first number */
-  uint64_t n_first;          /* without --around: that many are shown, the first ones */
-  uint32_t *distance;        /* [state]: else, from the state of --around */
-  uint64_t n_measured;       /* of that array */
+  uint64_t readable_depth, n_readable; /* the most levels within GRAPH_READABLE states */
+  uint64_t n_first;    /* without --around: that many are shown, the first ones */
+  uint32_t *distance;  /* [state]: else, from the state of --around */
+  uint64_t n_measured; /* of that array */
 };
 
 static bool out_of_memory(struct explore *e) {
@@ -91,14 +93,28 @@ static bool too_many(struct explore *e) {
         "more than %s states are within %llu events, and a picture of them cannot "
         "be read: try a smaller --depth; --max-states allows more",
         most.at, (unsigned long long)e->depth);
-  if (e->level > 0)
+  if (e->readable_depth > 0)
     snprintf(part, sizeof part, "--depth %llu shows the first %llu, ",
-             (unsigned long long)e->level, (unsigned long long)e->level_end);
+             (unsigned long long)e->readable_depth, (unsigned long long)e->n_readable);
   return loaded_fail(&e->loaded, 3,
                      "the model has more than %s states, and a picture of them cannot be read: "
                      "%s--around STATE those near a state, by its number; --max-states allows "
                      "more, and --format aut writes all of them for other tools",
                      most.at, part);
+}
+
+static void warn_if_large(const struct explore *e) {
+  if (!is_picture(e) || e->o->value[OPTION_MAX_STATES].given ||
+      e->graph.n_states <= GRAPH_READABLE)
+    return;
+  fprintf(e->o->messages, "warning: a picture of %s states is hard to read: ",
+          number_grouped(e->graph.n_states).at);
+  if (e->is_around)
+    fputs("try a smaller --depth\n", e->o->messages);
+  else
+    fprintf(e->o->messages,
+            "--depth %llu shows the first %llu, --around STATE those near a state\n",
+            (unsigned long long)e->readable_depth, (unsigned long long)e->n_readable);
 }
 
 static bool put_initial(struct explore *e, uint32_t which, uint64_t *id) {
@@ -147,6 +163,10 @@ static bool find_states(struct explore *e) {
     if (from == e->level_end) {
       e->level++;
       e->level_end = e->n_found;
+    }
+    if (e->level_end <= GRAPH_READABLE) {
+      e->readable_depth = e->level;
+      e->n_readable = e->level_end;
     }
     if (e->has_depth && !e->is_around && e->level > e->depth)
       break;
@@ -334,6 +354,7 @@ static bool write_file(struct explore *e) {
     return loaded_fail(&e->loaded, 2, "%s", why);
   if (!outfile_open(&out, target.path))
     return loaded_fail(&e->loaded, 2, "%s: %s", path, strerror(errno));
+  warn_if_large(e);
   e->graph.out = out.file;
   if (!write_graph(e, format[e->o->value[OPTION_FORMAT].number])) {
     outfile_abandon(&out);

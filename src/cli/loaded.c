@@ -73,17 +73,24 @@ static bool is_there(struct loaded *l, uint64_t wanted) {
 }
 
 /* The least that a model and a search take beside the program. */
-#define LOADED_LEAST ((uint64_t)1 << 20)
+#define LOADED_LEAST  ((uint64_t)1 << 20)
+/* The room in a budget that is raised: enough to compile a small Promela model. */
+#define LOADED_RAISED ((uint64_t)2 << 20)
 
-static bool is_enough(struct loaded *l) {
-  uint64_t least = budget_used_all(l->budget) + LOADED_LEAST;
-  unsigned long long mib = (least >> 20) + 1;
-  if (least <= budget_limit(l->budget))
-    return true;
-  return loaded_fail(
-      l, 2,
-      "--memory %s is too little: the program itself takes %s, so at least %lluM is needed",
-      number_bytes(budget_limit(l->budget)).at, number_bytes(least - LOADED_LEAST).at, mib);
+/* A budget that leaves no room for a model is raised. NULL: out of memory. */
+static struct budget *open_budget(const struct options *o) {
+  struct budget *budget = budget_open(o->value[OPTION_MEMORY].number);
+  if (budget == NULL || !o->value[OPTION_MEMORY].given ||
+      budget_used_all(budget) + LOADED_LEAST <= budget_limit(budget))
+    return budget;
+  const uint64_t own = budget_used_all(budget), limit = budget_limit(budget);
+  const unsigned long long mib = ((own + LOADED_RAISED) >> 20) + 1;
+  budget_close(budget);
+  fprintf(o->messages,
+          "warning: --memory %s is too little: the program itself takes %s; raised to "
+          "%lluM\n",
+          number_bytes(limit).at, number_bytes(own).at, mib);
+  return budget_open(mib << 20);
 }
 
 static const char **texts(struct loaded *l, const struct options *o, enum option option,
@@ -122,11 +129,9 @@ bool loaded_start(struct loaded *l, const struct options *o) {
   *l = (struct loaded){.path = o->operand[0], .o = o, .color = loaded_color(o, o->messages)};
   if (o->value[OPTION_MEMORY].given && !is_there(l, o->value[OPTION_MEMORY].number))
     return false;
-  l->budget = budget_open(o->value[OPTION_MEMORY].number);
+  l->budget = open_budget(o);
   if (l->budget == NULL)
     return loaded_spent(l);
-  if (!is_enough(l))
-    return false;
   /* The one allocation without a guard: there is no arena to guard yet. */
   l->arena = arena_open(l->budget, BUDGET_MODEL);
   if (l->arena == NULL)
@@ -179,9 +184,9 @@ static const struct {
   unsigned heeds;
   bool mild;
 } heeded[] = {
-    {OPTION_DEFINE, 0, LANGUAGE_DEFINES, false},
-    {OPTION_SEND_FULL, 0, LANGUAGE_CHANNELS, false},
-    {OPTION_END_QUEUES, 0, LANGUAGE_CHANNELS, false},
+    {OPTION_DEFINE, 0, LANGUAGE_DEFINES, true},
+    {OPTION_SEND_FULL, 0, LANGUAGE_CHANNELS, true},
+    {OPTION_END_QUEUES, 0, LANGUAGE_CHANNELS, true},
     {OPTION_SPIN, 0, LANGUAGE_SPIN, false},
     {OPTION_ALLOW_C, 0, LANGUAGE_SPIN, true},
     {OPTION_TOKEN_BITS, 0, LANGUAGE_TOKENS, false},

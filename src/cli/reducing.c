@@ -153,6 +153,15 @@ static bool has_beside(const char *list, const char *word) {
   return false;
 }
 
+/* Whether a word of the list, which ends at `end`, occurs earlier in the list. */
+static bool is_repeated(const char *list, const char *word, const char *end) {
+  const size_t length = (size_t)(end - word);
+  for (const char *at = list; at < word; at += strcspn(at, ",") + 1)
+    if (strcspn(at, ",") == length && memcmp(at, word, length) == 0)
+      return true;
+  return false;
+}
+
 const char *reducing_read(const struct options *o, struct loaded *l,
                           struct search_options *search, const char **text) {
   uint32_t cursor = 0;
@@ -161,8 +170,9 @@ const char *reducing_read(const struct options *o, struct loaded *l,
     if (has_beside(*text, NAME_NONE))
       return "--reduce none leaves nothing out, and goes with no other name: leave out one of "
              "them";
-    for (const char *at = list;; at++) {
-      const char *end = at + strcspn(at, ","), *why = read_word(l, at, end, search);
+    for (const char *at = *text + strlen(*text) - strlen(list);; at++) {
+      const char *end = at + strcspn(at, ",");
+      const char *why = is_repeated(*text, at, end) ? NULL : read_word(l, at, end, search);
       if (why != NULL)
         return why;
       at = end;

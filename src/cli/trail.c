@@ -7,6 +7,7 @@
 #include "cli/command.h"
 #include "cli/expand.h"
 #include "cli/loaded.h"
+#include "cli/old_trail.h"
 #include "cli/shown.h"
 
 #include "base/clock.h"
@@ -101,6 +102,13 @@ static const char *own_option(const struct options *o) {
 
 static bool is_no_trail(struct show *s) {
   const char *own = own_option(s->o);
+  if (s->file.format == 1)
+    return loaded_fail(
+        &s->loaded, 2,
+        "%s is no trail of %s: it belongs to another model, or to another "
+        "version of '%s'; a trail of format 1 also needs the -D, --send-full and "
+        "--end-queues options of its search",
+        s->o->operand[1], s->loaded.path, s->file.model);
   return loaded_fail(&s->loaded, 2,
                      "%s is no trail of %s: it belongs to another model, or to another "
                      "version of '%s'%s%s%s",
@@ -134,9 +142,10 @@ static bool load_model(struct show *s) {
         l->language, l->model, quiet,
         source_make(l->arena, "--invariant", text, (uint32_t)strlen(text)));
   }
-  if (!same || l->model->hash != s->file.model_hash)
+  if (!same || (l->model->hash != s->file.model_hash && !old_trail_matches(&s->file, l)))
     return is_no_trail(s);
-  l->places = s->file.places;
+  /* Formats 1 and 2 number the actions of a layout with all process slots. */
+  l->places = s->file.format < 3 && s->file.places == 0 ? IR_MAX_LIVE : s->file.places;
   l->reductions = s->file.merges ? IR_MERGE : 0;
   return loaded_compile(l, s->o, false);
 }
@@ -236,37 +245,61 @@ static bool error_holds(struct show *s) {
   return false;
 }
 
-static bool trail_holds(struct show *s) {
+/* Why the model does not confirm the trail, or NULL if it does. */
+static const char *objection(struct show *s) {
   const struct search_trail *trail = &s->file.error.trail;
   const struct ts_shape *shape = s->ts->shape;
-  const char *path = s->o->operand[1];
+  struct arena *arena = s->loaded.arena;
   if (trail->initial >= shape->n_initial)
-    return loaded_fail(&s->loaded, 2, "%s: the model has no initial state %u", path,
-                       trail->initial);
+    return arena_printf(arena, "the model has no initial state %u", trail->initial);
   for (uint32_t i = 0; i < trail->n_events; i++)
     if (trail->event[i].action >= shape->n_actions)
-      return loaded_fail(&s->loaded, 2, "%s: step %u: the model has no action %u", path, i + 1,
-                         trail->event[i].action);
+      return arena_printf(arena, "step %u: the model has no action %u", i + 1,
+                          trail->event[i].action);
+  s->state = arena_alloc(arena, ts_stride(shape) + 8u);
   if (!search_replay(s->ts, trail, s->loaded.budget, remember, s) ||
       s->n_events != trail->n_events)
-    return loaded_fail(&s->loaded, 2, "%s: step %u cannot be taken in this model", path,
-                       s->n_events + 1);
-  if (!error_holds(s))
-    return loaded_fail(&s->loaded, 2, "%s: the run does not end in the error that it names",
-                       path);
+    return arena_printf(arena, "step %u cannot be taken in this model", s->n_events + 1);
+  return error_holds(s) ? NULL : "the run does not end in the error that it names";
+}
+
+/* Action numbers depend on the bound on processes, which format 1 does not record. */
+static bool loosen_bound(struct show *s) {
+  struct ir_model *m = s->loaded.model;
+  if (s->file.format != 1 || m == NULL || !m->has_instances ||
+      m->live_bound == IR_LIVE_UNBOUNDED)
+    return false;
+  m->live_bound++;
   return true;
 }
 
+static bool trail_holds(struct show *s) {
+  const char *why = objection(s);
+  if (why == NULL)
+    return true;
+  while (loosen_bound(s)) {
+    if (!loaded_again(&s->loaded, s->o, false))
+      return false;
+    s->ts = s->loaded.ts;
+    if (objection(s) == NULL)
+      return true;
+  }
+  return loaded_fail(
+      &s->loaded, 2, "%s: %s%s", s->o->operand[1], why,
+      s->file.format < 3
+          ? "; the version that wrote it may have misread the model: run cairn check again"
+          : "");
+}
+
 static bool confirm_and_show(struct show *s) {
-  struct budget *budget = s->loaded.budget;
-  size_t bytes = ts_stride(s->ts->shape) + 8u;
-  s->state = budget_alloc(budget, BUDGET_OTHER, bytes);
-  if (s->state == NULL)
+  jmp_buf spent;
+  if (setjmp(spent) != 0)
     return out_of_memory(s);
+  arena_guard_last(s->loaded.arena, &spent);
+  const bool holds = trail_holds(s);
+  arena_guard_last(s->loaded.arena, NULL);
   const struct shown shown = {&s->loaded, s->ts, &s->file.error, s->o->operand[1]};
-  bool fine = trail_holds(s) && shown_print(&shown);
-  budget_free(budget, BUDGET_OTHER, s->state, bytes);
-  return fine;
+  return holds && shown_print(&shown);
 }
 
 int command_trail(const struct options *o) {

@@ -374,12 +374,14 @@ static void follow_nodes(struct way *w) {
 }
 
 /* Of both bounds the smaller one. */
-static void bound_runs(struct follow *f, uint32_t n_processes) {
-  for (uint32_t q = 0; q < n_processes; q++) {
+static void bound_runs(struct follow *f, const struct ir_model *m) {
+  for (uint32_t q = 0; q < m->n_processes; q++) {
     uint32_t seen = 0;
     for (uint32_t k = 0; k < IR_MAX_LIVE; k++)
       seen += f->run[k].may_be != NULL && f->run[k].may_be[q];
     f->of[q] = f->control->most[q];
+    if (m->live_bound != IR_LIVE_TIGHT && f->of[q] > 0)
+      f->of[q] = IR_MAX_LIVE;
     if (!f->endless && seen < f->of[q])
       f->of[q] = seen;
   }
@@ -400,6 +402,7 @@ struct follow *follow_process(const struct ir_model *m, const struct ir_process 
       w.n_tracked * FOLLOW_NODES > FOLLOW_VALUES ? FOLLOW_VALUES / w.n_tracked : FOLLOW_NODES;
   first_node(&w, globals);
   follow_nodes(&w);
-  bound_runs(f, m->n_processes);
+  f->endless |= m->live_bound == IR_LIVE_UNBOUNDED;
+  bound_runs(f, m);
   return f;
 }

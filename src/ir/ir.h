@@ -328,6 +328,9 @@ struct ir_model {
   uint32_t n_active;
   struct ir_process **active; /* the initial processes by number */
   uint32_t places; /* how many processes ir_layout() is to make room for; 0: it decides */
+  /* How ir_layout() bounds the number of processes. The looser bounds reproduce the action
+   * numbers in trails of format 1. */
+  enum ir_live_bound { IR_LIVE_TIGHT, IR_LIVE_BY_LOCALS, IR_LIVE_UNBOUNDED } live_bound;
   /* filled by ir_layout() if has_instances: */
   uint32_t n_slots;
   struct ir_slot *slot;

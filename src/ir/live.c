@@ -106,6 +106,8 @@ static const struct ir_value *always_given(const struct living *l, uint32_t q) {
   struct ir_value *all = NULL;
   for (uint32_t p = 0; p < m->n_processes; p++) {
     const struct follow *f = l->follow[p];
+    if (f->endless && m->live_bound != IR_LIVE_TIGHT)
+      return NULL;
     if (f->endless && f->of[q] > 0)
       return NULL;
     for (uint32_t k = 0; f->any && k < IR_MAX_LIVE && f->run[k].may_be != NULL; k++)
@@ -143,7 +145,9 @@ void ir_live(struct ir_model *m) {
                      .follow = ARENA_ARRAY(m->arena, n, struct follow *),
                      .instances = ARENA_ARRAY(m->arena, n, uint32_t),
                      .run = ARENA_ARRAY(m->arena, n, uint8_t)};
-  const struct follow_globals *globals = follow_globals(m);
+  const struct follow_globals *globals = m->live_bound == IR_LIVE_TIGHT
+                                             ? follow_globals(m)
+                                             : ARENA_NEW(m->arena, struct follow_globals);
   for (uint32_t p = 0; p < n; p++) {
     l.follow[p] = follow_process(m, m->process[p], globals);
     m->process[p]->n_seats = 0;

@@ -182,6 +182,7 @@ static bool read_head(struct reader *r, struct trailfile *trail) {
     diag_error(r->diag, span, "this version reads trails of formats 1, 2 and 3 only");
     return false;
   }
+  trail->format = (uint32_t)(r->source->text[at] - '0');
   if (!finish_line(r) || !next_line(r, "'model'"))
     return false;
   if (!take_word(r, "model "))

@@ -32,6 +32,7 @@
 #define TRAILFILE_MAX_PLACES 255u
 
 struct trailfile {
+  uint32_t format; /* of a file that was read */
   const char *model;
   uint64_t model_hash;
   uint32_t n_options, n_invariants;

@@ -320,9 +320,12 @@ def check_graph(t):
 def check_graph_limits(t):
     t.file("m.dve", "int x;\nprocess P { state a; init a; trans a -> a { guard x < 1500; effect x = x + 1; }; }\n"
                     "system async;\n")
-    t.error("graph", "-o", "g.dot", "m.dve", status=3, says="more than 100 states, and a picture of them cannot be read: --depth 99 ")
+    t.error("graph", "-o", "g.dot", "m.dve", status=3, says="more than 1,000 states, and a picture of them cannot be read: --depth 99 ")
     assert t.files() == ["m.dve"]
-    t.run("graph", "--max-states", "2000", "-o", "g.dot", "m.dve")
+    assert t.run("graph", "--depth", "99", "m.dve").stderr == ""
+    done = t.run("graph", "--depth", "100", "m.dve")
+    assert len(nodes_of(done.stdout)) == 101 and "warning: a picture of 101 states" in done.stderr, done.stderr
+    assert t.run("graph", "--max-states", "2000", "-o", "g.dot", "m.dve").stderr == ""
     assert t.files() == ["g.dot", "m.dve"]
     assert t.run("graph", "--format=aut", "m.dve").stdout.startswith("des (0, 1500, 1501)\n")
     t.error("graph", "--max-states", "2000", "-o", "no/where", "m.dve", says="no/where")
@@ -347,7 +350,7 @@ def check_parts_of_a_graph(t):
             last = {b for a, b in edges if a in last} | {a for a, b in edges if b in last and back}
             found |= last
         return found
-    says = t.error("graph", "m.dve", status=3, says="--depth").stderr
+    says = t.run("graph", "m.dve").stderr
     depth, count = map(int, re.search(r"--depth (\d+) shows the first (\d+)", says).groups())
     assert len(near(0, depth, False)) == count <= 100 < len(near(0, depth + 1, False)), says
     for words, shown in [(["--depth", str(depth)], near(0, depth, False)), (["--depth", "0"], {0}),
@@ -363,7 +366,8 @@ def check_parts_of_a_graph(t):
     aut = t.run("graph", "--format", "aut", "--depth", "2", "m.dve").stdout.splitlines()
     assert aut[0] == f"des (0, {len(aut) - 1}, {len(near(0, 2, False))})", aut
     t.error("graph", "--around", "120", "m.dve", says="the model has 120 states, which are numbered from 0")
-    t.error("graph", "--around", "5", "--depth", "99", "m.dve", status=3, says="try a smaller --depth")
+    assert "try a smaller --depth" in t.run("graph", "--around", "5", "--depth", "99", "m.dve").stderr
+    t.error("graph", "--around", "5", "--depth", "99", "--max-states", "100", "m.dve", status=3, says="try a smaller --depth")
     t.error("graph", "--around", "5", "--format", "aut", "m.dve", says="--around is for pictures")
 
 

@@ -80,10 +80,11 @@ def check_memory_limit(t):
     for size in ["1M", "2M", "3M", "5M", "7M", "9M", "12M"]:
         done = t.run("check", "--memory", size, "m.dve", status=None)
         small = "is too little: the program itself takes" in done.stderr
-        assert done.returncode == (2 if small else 3) and "verified" not in done.stdout, done
+        assert done.returncode == 3 and "verified" not in done.stdout, done
+        assert not small or (done.stderr.startswith("warning: ") and "raised to" in done.stderr), done
         assert small or size not in ("1M", "2M"), done
         for command in ["sim", "info", "graph"]:
-            assert t.run(command, "--memory", size, "m.dve", status=None).returncode in ((2,) if small else (0, 3))
+            assert t.run(command, "--memory", size, "m.dve", status=None).returncode in (0, 3)
 
 
 def check_pseudo_root_caches_breadth_first_when_memory_is_short(t):
@@ -150,7 +151,7 @@ def check_the_budget_counts_the_program_itself(t):
         return  # the sanitizer's own memory is no part of the promise
     t.file("m.dve", MIXED)
     t.file("e.dve", ENDLESS)
-    least = int(re.search(r"at least (\d+)M is needed", t.run("check", "--memory", "1M", "m.dve", status=2).stderr)[1])
+    least = next(n for n in range(1, 99) if "raised to" not in t.run("info", "--memory", f"{n}M", "m.dve").stderr)
     assert least <= 6, least
     for extra in [0, 1, 4]:
         for words in [["m.dve", "--order", "bfs"], ["m.dve", "--order", "dfs"], ["m.dve", "--store", "tree"],

@@ -87,6 +87,14 @@ def check_version(t):
     assert re.fullmatch(r"cairn \d+\.\d+\.\d+\n", t.run("--version").stdout)
 
 
+def check_promela_options_on_dve_warn(t):
+    t.file("m.dve", ROUND)
+    for command in ["check", "sim", "info", "graph"]:
+        for option, value in [("--define", "A=1"), ("--send-full", "lose"), ("--end-queues", "empty")]:
+            said = t.run(command, option, value, "m.dve").stderr
+            assert f"warning: {option} has no effect in models of the language dve" in said, said
+
+
 def check_mistakes(t):
     t.file("m.dve", ROUND)
     for words, says in [
@@ -116,9 +124,8 @@ def check_mistakes(t):
             (["check", "--trail", "x", "--json", "x", "m.dve"], "same file"),
             (["check", "--full", "m.dve"], "no effect"), (["info", "--order", "bfs", "m.dve"], "no effect"),
             (["sim", "-i", "--seed", "3", "m.dve"], "no effect"), (["sim", "--trail", "x", "m.dve"], "no effect"),
-            (["check", "-D", "A=1", "m.dve"], "no effect in models of the language dve"), (["sim", "--spin", "m.dve"], "language dve"),
-            (["graph", "--send-full", "lose", "m.dve"], "language dve"), (["info", "--token-bits", "16", "m.dve"], "language dve"),
-            (["check", "--end-queues", "empty", "m.dve"], "language dve"),
+            (["check", "--token-bits", "16", "m.dve"], "no effect in models of the language dve"), (["sim", "--spin", "m.dve"], "language dve"),
+            (["info", "--token-bits", "16", "m.dve"], "language dve"),
             (["check", "--version"], "no effect"), (["info", "--code", "--json", "-", "m.dve"], "no effect"),
             (["check", "--invariant", "", "m.dve"], "empty"), (["--completion", "tcsh"], "bash"),
             (["check", "gone.dve"], "gone.dve"), (["info", "."], "directory"), (["check", "m.txt"], "m.txt")]:

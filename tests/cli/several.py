@@ -73,8 +73,8 @@ def check_what_is_for_one_model(t):
     t.error("check", "round.dve", "wrong.pml", "--json", "wrong.pml", says="--json names the model itself")
     t.error("check", "all", "--json", "all/a.pml", says="--json names the model all/a.pml itself")
     assert (t.folder / "all" / "a.pml").read_text() == WRONG
-    done = t.run("check", "round.dve", "wrong.pml", "-D", "X", status=2)
-    assert "round.dve: error: --define has no effect in models of the language dve" in done.stderr, done.stderr
+    done = t.run("check", "round.dve", "wrong.pml", "--spin", status=2)
+    assert "round.dve: error: --spin has no effect in models of the language dve" in done.stderr, done.stderr
     assert rows(done.stdout) == {"round.dve": "rejected", "wrong.pml": "violated"}
 
 

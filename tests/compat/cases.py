@@ -16,6 +16,7 @@ TRAILS = {
     "promela-channels": "queue.pml --send-full lose --end-queues empty",
     "promela-spin": "queue.pml --spin",
     "promela-layout": "spawn.pml",
+    **{f"promela-bound-{n}": f"bounds.pml -D CASE={n}" for n in range(1, 6)},
     "promela-no-claim": "formulas.pml --claim none --invariant 'a < 2'",
     "promela-never": "never.pml",
     "promela-progress": "workers.pml --property progress",
@@ -106,6 +107,14 @@ JSON = [
 
 # Commands whose exit status is recorded.
 COMMANDS = [
+    "graph formulas.pml",
+    "graph counters.dve --format aut",
+    "check counters.dve --reduce edge-lean,edge-lean",
+    "check counters.dve --order dfs --reduce sleep:2 --reduce sleep:2",
+    "check counters.dve --memory 4M",
+    "check workers.pml --memory 4M",
+    *(f"{command} handshake.dve {option}" for command in ["check", "sim --seed 1", "info", "graph"]
+      for option in ["-D N=1", "--send-full lose", "--end-queues empty", "--memory 4M"]),
 ]
 
 # Arguments for the release's example programs, which are linked with the current library.

@@ -48,9 +48,9 @@ def json_keys(w):
 def commands(w):
     for arguments in cases.COMMANDS:
         with workspace(w.cairn) as fresh:
-            status = fresh.run(arguments).returncode
-        if status != 2:
-            yield arguments, status
+            done = fresh.run(arguments)
+        if "error:" not in done.stderr:
+            yield arguments, done.returncode
 
 
 def bench(w, golden):
