@@ -147,6 +147,7 @@ struct ir_process {
   uint32_t n_cleared;            /* the last of these were added by ir_clear_dead() */
   struct ir_expr *provided;      /* no edge is executable while this is 0; NULL: always */
   int32_t priority;              /* of the initial instances; those that are run begin with 1 */
+  bool is_deterministic;         /* a second executable edge at a location is a model error */
   bool is_property;              /* an automaton over the others: takes no part in the system */
   bool accepts;                  /* runs, by more than locations with IR_ACCEPTING */
   /* filled by ir_layout(): */
@@ -356,6 +357,9 @@ struct ir_model {
   struct ir_embedded *embedded; /* NULL: there is no C text in it */
   struct ir_claims claims;
   struct ir_names unasked; /* claims of the text that are not taken */
+  uint32_t claim_start;    /* see ts_notes */
+  bool is_revised; /* revisions 0 and 1 of the language's rules differ for this model, so trails
+                    * and checkpoints record which one applies */
 };
 
 /* Adds what the command line asks, whose text is the source: a condition as a property, which
@@ -366,6 +370,8 @@ void ir_add_measure(struct ir_model *, const struct source *, struct ir_expr *va
 /* Adds a condition that a claim asks about; its number. The atoms of one claim are added one
  * after the other. */
 uint32_t ir_add_atom(struct ir_model *, const char *text, struct span, struct ir_expr *);
+/* Appends a variable to those of a process, or to the globals if that is NULL. */
+void ir_add_variable(struct ir_model *, struct ir_variable *, struct ir_process *);
 
 /* Adds the claim that accepts the runs on which the condition holds again and again: one state
  * that reads everything, with the mark where it holds. `what`: in messages, not copied. */
