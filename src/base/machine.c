@@ -19,12 +19,14 @@
 
 struct group_files { /* where one version of control groups keeps its figures */
   const char *mount, *limit, *usage, *inactive;
+  const char *throttle; /* a second limit, above which the group is slowed down; or NULL */
 };
 
 static const struct group_files group_v1 = {"/sys/fs/cgroup/memory", "memory.limit_in_bytes",
-                                            "memory.usage_in_bytes", "total_inactive_file"};
+                                            "memory.usage_in_bytes", "total_inactive_file",
+                                            NULL};
 static const struct group_files group_v2 = {"/sys/fs/cgroup", "memory.max", "memory.current",
-                                            "inactive_file"};
+                                            "inactive_file", "memory.high"};
 
 static uint64_t least(uint64_t a, uint64_t b) {
   return a < b ? a : b;
@@ -59,9 +61,12 @@ static bool group_number(const char *folder, const char *name, const char *key,
 }
 
 static uint64_t group_level_free(const char *folder, const struct group_files *files) {
-  uint64_t limit = 0, usage = 0, inactive = 0;
-  if (!group_number(folder, files->limit, "", &limit) ||
-      !group_number(folder, files->usage, "", &usage))
+  uint64_t limit = UINT64_MAX, throttle = UINT64_MAX, usage = 0, inactive = 0;
+  group_number(folder, files->limit, "", &limit);
+  if (files->throttle != NULL)
+    group_number(folder, files->throttle, "", &throttle);
+  limit = least(limit, throttle);
+  if (limit == UINT64_MAX || !group_number(folder, files->usage, "", &usage))
     return UINT64_MAX;
   group_number(folder, "memory.stat", files->inactive, &inactive);
   return left(limit, left(usage, inactive));

@@ -225,6 +225,15 @@ static void test_machine(void **state) {
   assert_int_equal(machine_free_memory(root), 600000);
   put_file(root, "/sys/fs/cgroup/a/memory.stat", "anon 1\ninactive_file 100000\n");
   assert_int_equal(machine_free_memory(root), 700000);
+  /* memory.high counts at every level, with or without memory.max. */
+  put_file(root, "/sys/fs/cgroup/a/memory.high", "max\n");
+  assert_int_equal(machine_free_memory(root), 700000);
+  put_file(root, "/sys/fs/cgroup/a/memory.high", "950000\n");
+  assert_int_equal(machine_free_memory(root), 700000);
+  put_file(root, "/sys/fs/cgroup/a/memory.high", "800000\n");
+  assert_int_equal(machine_free_memory(root), 600000);
+  put_file(root, "/sys/fs/cgroup/a/b/memory.high", "100000\n");
+  assert_int_equal(machine_free_memory(root), 30000);
   /* Version 1, whose group is not visible inside the container, but the top is. */
   put_file(root, "/proc/self/cgroup", "3:cpu:/x\n7:hugetlb,memory:/docker/1\n0::/none\n");
   put_file(root, "/sys/fs/cgroup/memory/memory.limit_in_bytes", "500000\n");

@@ -27,6 +27,7 @@
 #include <unistd.h>
 
 #define CC_MAX_WORDS    32
+#define CC_PATH         4096
 #define CC_OBJECT_BYTES ((size_t)256 << 20)
 #define CC_DISK_BYTES   ((size_t)256 << 10)
 /* Address space that compilers map without touching much of it: their own code and
@@ -42,10 +43,10 @@ static const char *const cc_flags[] = {
 struct cc {
   struct budget *budget;
   struct text identity;
-  char *word[CC_MAX_WORDS]; /* path of the program, then the user's options */
-  uint32_t n_words;
-  char words[4096]; /* what `word` points into, but for the path */
-  char path[4096];
+  char *word[CC_MAX_WORDS];    /* wrappers, the compiler, then the user's options */
+  uint32_t n_words, n_command; /* all words; those up to the compiler's name */
+  char words[4096];            /* what `word` points into, but for the path */
+  char path[CC_PATH];
 };
 
 /* Measured on generated code: gcc -O1 takes 3 us and 200 bytes of memory per byte
@@ -66,22 +67,22 @@ static bool is_program(const char *path, struct stat *status) {
   return stat(path, status) == 0 && S_ISREG(status->st_mode) && access(path, X_OK) == 0;
 }
 
-static bool search_path(struct cc *cc, const char *name, struct stat *status) {
+static bool search_path(char found[static CC_PATH], const char *name, struct stat *status) {
   if (strchr(name, '/') != NULL) {
-    if (strlen(name) >= sizeof cc->path || !is_program(name, status))
+    if (strlen(name) >= CC_PATH || !is_program(name, status))
       return false;
-    strcpy(cc->path, name);
+    strcpy(found, name);
     return true;
   }
   const char *path = getenv("PATH");
   while (path != NULL && *path != '\0') {
     size_t length = strcspn(path, ":");
     /* An empty entry would mean the current folder: never run a program from there. */
-    if (path[0] == '/' && length + strlen(name) + 2 <= sizeof cc->path) {
-      memcpy(cc->path, path, length);
-      cc->path[length] = '/';
-      strcpy(cc->path + length + 1, name);
-      if (is_program(cc->path, status))
+    if (path[0] == '/' && length + strlen(name) + 2 <= CC_PATH) {
+      memcpy(found, path, length);
+      found[length] = '/';
+      strcpy(found + length + 1, name);
+      if (is_program(found, status))
         return true;
     }
     path += length;
@@ -104,12 +105,33 @@ static bool split_words(struct cc *cc, const char *command) {
   return cc->n_words > 0;
 }
 
+static void identify_program(struct cc *cc, const char *path, const struct stat *status) {
+  text_printf(&cc->identity, "%s %lld %lld.%09ld ", path, (long long)status->st_size,
+              (long long)status->st_mtim.tv_sec, status->st_mtim.tv_nsec);
+}
+
+/* In "nice -n 5 ccache gcc -m64" our flags must follow "gcc". The compiler is the last word
+ * that names a program, or that is no option and does not follow one. */
+static void find_compiler(struct cc *cc) {
+  cc->n_command = 1;
+  for (uint32_t i = 1; i < cc->n_words; i++) {
+    char path[CC_PATH];
+    struct stat status;
+    if (cc->word[i][0] == '-')
+      continue;
+    const bool found = search_path(path, cc->word[i], &status);
+    if (found)
+      identify_program(cc, path, &status);
+    if (found || cc->word[i - 1][0] != '-')
+      cc->n_command = i + 1;
+  }
+}
+
 static void identify(struct cc *cc, const struct stat *status) {
   struct utsname machine;
   struct text *identity = &cc->identity;
-  text_printf(identity, "%s %lld %lld.%09ld %s", cc->path, (long long)status->st_size,
-              (long long)status->st_mtim.tv_sec, status->st_mtim.tv_nsec,
-              uname(&machine) == 0 ? machine.machine : "");
+  identify_program(cc, cc->path, status);
+  text_puts(identity, uname(&machine) == 0 ? machine.machine : "");
   for (uint32_t i = 1; i < cc->n_words; i++)
     text_printf(identity, " %s", cc->word[i]);
   for (uint32_t i = 0; i < CC_FLAGS; i++)
@@ -128,8 +150,9 @@ struct cc *cc_find(struct budget *budget, struct reason *why) {
   const char *command = getenv("CC");
   bool chosen = command != NULL && command[strspn(command, " \t\n")] != '\0';
   struct stat status;
-  if (split_words(cc, chosen ? command : "cc") && search_path(cc, cc->word[0], &status)) {
+  if (split_words(cc, chosen ? command : "cc") && search_path(cc->path, cc->word[0], &status)) {
     cc->word[0] = cc->path;
+    find_compiler(cc);
     identify(cc, &status);
     if (!cc->identity.failed)
       return cc;
@@ -183,7 +206,8 @@ static void prepare(struct cc_job *job, const char *folder, const struct unit *u
   snprintf(job->messages, sizeof job->messages, "%s/messages", folder);
   snprintf(job->temporary, sizeof job->temporary, "TMPDIR=%s", folder);
   uint32_t n = 0;
-  job->argument[n++] = job->cc->word[0];
+  for (uint32_t i = 0; i < job->cc->n_command; i++)
+    job->argument[n++] = job->cc->word[i];
   for (uint32_t i = 0; i < CC_FLAGS; i++)
     job->argument[n++] = cc_flags[i];
   job->argument[n++] = strlen(unit->text) <= CC_SHORT_TEXT ? "-O2" : "-O1";
@@ -196,7 +220,7 @@ static void prepare(struct cc_job *job, const char *folder, const struct unit *u
     job->argument[n++] = unit->folder[i];
   }
   /* The user's options come later, and so have the last word. */
-  for (uint32_t i = 1; i < job->cc->n_words; i++)
+  for (uint32_t i = job->cc->n_command; i < job->cc->n_words; i++)
     job->argument[n++] = job->cc->word[i];
   job->argument[n++] = "-o";
   job->argument[n++] = job->object;

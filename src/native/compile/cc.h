@@ -19,7 +19,7 @@ struct cc_limits cc_limits_for(size_t text_bytes);
 
 struct cc; /* a compiler that was found */
 
-/* From $CC (a program and its options, parted by spaces) or `cc` on the PATH.
+/* From $CC (wrappers, the compiler and its options, parted by spaces) or `cc` on the PATH.
  * NULL with a sentence appended to *why if there is none. */
 struct cc *cc_find(struct budget *, struct reason *why);
 void cc_close(struct cc *);

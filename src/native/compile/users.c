@@ -16,10 +16,12 @@
 #include <string.h>
 #include <time.h>
 
+/* Control characters become '?': even escaped, a newline would split the compiler's messages.
+ */
 void users_put_line(struct text *text, const char *path, uint32_t line) {
   text_printf(text, "#line %u \"", line);
-  for (const char *c = path; *c != '\0'; c++)
-    text_printf(text, *c == '"' || *c == '\\' ? "\\%c" : "%c", *c);
+  for (const unsigned char *c = (const unsigned char *)path; *c != '\0'; c++)
+    text_printf(text, *c == '"' || *c == '\\' ? "\\%c" : "%c", *c < ' ' ? '?' : *c);
   text_puts(text, "\"\n");
 }
 
