@@ -9,6 +9,7 @@
 
 #include "base/utf8.h"
 
+#include <ctype.h>
 #include <math.h>
 #include <string.h>
 
@@ -33,24 +34,29 @@ struct table {
   } cells;
 };
 
+/* Control bytes would bend lines, and a tab would be another cell. */
+static const char *one_line(struct arena *arena, const char *text) {
+  char *copy = arena_text(arena, text, strlen(text));
+  for (char *c = copy; *c != '\0'; c++)
+    if ((unsigned char)*c < 32 || *c == 127)
+      *c = ' ';
+  return copy;
+}
+
 struct table *table_open(struct arena *arena, const char *title) {
   struct table *t = ARENA_NEW(arena, struct table);
   t->arena = arena;
-  t->title = arena_text(arena, title, strlen(title));
+  t->title = one_line(arena, title);
   return t;
 }
 
 void table_column(struct table *t, const char *header) {
   const char **column = ARENA_PUSH(t->arena, &t->columns);
-  *column = arena_text(t->arena, header, strlen(header));
+  *column = one_line(t->arena, header);
 }
 
-/* Control bytes would bend lines, and a tab would be another cell. */
 void table_text(struct table *t, const char *text) {
-  char *copy = arena_text(t->arena, text, strlen(text));
-  for (char *c = copy; *c != '\0'; c++)
-    if ((unsigned char)*c < 32 || *c == 127)
-      *c = ' ';
+  const char *copy = one_line(t->arena, text);
   struct cell *cell = ARENA_PUSH(t->arena, &t->cells);
   *cell = (struct cell){.kind = CELL_TEXT, .text = copy};
 }
@@ -119,14 +125,25 @@ static void write_text(const struct table *t, FILE *out) {
   fputc('\n', out);
 }
 
-/* A bar within a cell would end it. */
+/* Escapes whatever would end the cell or become markup. An underscore inside a word does not.
+ */
 static void put_markdown(FILE *out, const char *text) {
-  for (; *text != '\0'; text++)
-    fprintf(out, "%s%c", *text == '|' ? "\\" : "", *text);
+  for (const char *c = text; *c != '\0'; c++) {
+    const bool in_word =
+        c > text && isalnum((unsigned char)c[-1]) && isalnum((unsigned char)c[1]);
+    const char *entity = *c == '<' ? "&lt;" : *c == '>' ? "&gt;" : *c == '&' ? "&amp;" : NULL;
+    if (entity != NULL)
+      fputs(entity, out);
+    else
+      fprintf(out, "%s%c",
+              strchr("|\\`*[]~$", *c) != NULL || (*c == '_' && !in_word) ? "\\" : "", *c);
+  }
 }
 
 static void write_markdown(const struct table *t, FILE *out) {
-  fprintf(out, "**%s**\n\n", t->title);
+  fputs("**", out);
+  put_markdown(out, t->title);
+  fputs("**\n\n", out);
   for (uint32_t row = 0; row <= rows_of(t); row++) {
     for (uint32_t i = 0; i < t->columns.n; i++) {
       fputs("| ", out);
@@ -141,16 +158,28 @@ static void write_markdown(const struct table *t, FILE *out) {
   fputc('\n', out);
 }
 
+/* An apostrophe keeps a spreadsheet from reading the text as a formula or a quoted field. A
+ * lone dash and a negative number are neither. */
+static void put_tsv(FILE *out, const char *text) {
+  const char *first = text + strspn(text, " ");
+  const bool is_number = *first == '-' && first[1 + strspn(first + 1, "0123456789.")] == '\0';
+  if (*first != '\0' && strchr("=+-@\"", *first) != NULL && !is_number)
+    fputc('\'', out);
+  fputs(text, out);
+}
+
 static void write_tsv(const struct table *t, FILE *out) {
-  for (uint32_t i = 0; i < t->columns.n; i++)
-    fprintf(out, "%s%c", t->columns.at[i], i + 1 == t->columns.n ? '\n' : '\t');
+  for (uint32_t i = 0; i < t->columns.n; i++) {
+    put_tsv(out, t->columns.at[i]);
+    fputc(i + 1 == t->columns.n ? '\n' : '\t', out);
+  }
   for (uint32_t row = 0; row < rows_of(t); row++)
     for (uint32_t i = 0; i < t->columns.n; i++) {
       const struct cell *cell = cell_at(t, row, i);
       if (cell->kind == CELL_NUMBER)
         fprintf(out, "%.15g", cell->number);
       else if (cell->kind == CELL_TEXT)
-        fputs(cell->text, out);
+        put_tsv(out, cell->text);
       fputc(i + 1 == t->columns.n ? '\n' : '\t', out);
     }
 }

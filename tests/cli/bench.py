@@ -70,8 +70,8 @@ def check_bench_without_a_suite(t):
     listed = t.run("bench", "n.pml", "-D", "N=2", "--reduce", "none", "--reduce", "por,merge", "--time", "5", "--list").stdout
     assert listed.splitlines()[1].endswith(f"cairn check -D N=2 --time 5 --reduce por,merge {t.folder}/n.pml"), listed
     assert "verified" in t.run("bench", "n.pml", "-D", "N=2").stdout
-    both = json.loads(t.run("bench", "m.dve", "n.pml", "--store", "tree", "-D", "N=2", "--table", "json", status=1).stdout)[0]["rows"]
-    assert [row["model"] for row in both] == ["m.dve", "n.pml"] and both[0]["end"].startswith("FAILED"), "DVE has no -D"
+    both = json.loads(t.run("bench", "m.dve", "n.pml", "--store", "tree", "-D", "N=2", "--table", "json").stdout)[0]["rows"]
+    assert [row["model"] for row in both] == ["m.dve", "n.pml"] and both[0]["end"] == "verified", "DVE ignores -D"
     t.file("s.tsv", SUITE)
     t.error("bench", "s.tsv", "--store", "full", says="--store is for models")
     t.error("bench", "s.tsv", "m.dve", says="a suite is measured alone")
