@@ -10,6 +10,8 @@
  */
 #include "base/sink.h"
 
+#include "base/staged.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <stdarg.h>
@@ -44,10 +46,10 @@ struct sink {
   struct budget *budget;
   enum direction direction;
   bool failed;
-  int file;
+  int file; /* being read */
   const char *path;
-  char *part;    /* the name of the file until it is complete */
-  uint64_t done; /* bytes written or read */
+  struct staged staged; /* being written */
+  uint64_t done;        /* bytes written or read */
   uint32_t serial;
   uint32_t at, end; /* of the buffer: next byte to write or read; bytes there are to read */
   char why[512];
@@ -83,10 +85,7 @@ static void fail_damaged(struct sink *sink) {
 static void drop(struct sink *sink) {
   if (sink->file >= 0)
     close(sink->file);
-  if (sink->part != NULL)
-    unlink(sink->part);
-  free(sink->part);
-  sink->part = NULL;
+  staged_drop(&sink->staged);
   sink->file = -1;
   sink->direction = IDLE;
 }
@@ -111,7 +110,7 @@ static void begin(struct sink *sink, const char *path, enum direction direction)
 static void write_all(struct sink *sink, const void *bytes, size_t n) {
   const uint8_t *at = bytes;
   while (n > 0 && !sink->failed) {
-    ssize_t written = write(sink->file, at, n);
+    ssize_t written = write(sink->staged.file, at, n);
     if (written < 0 && errno != EINTR)
       fail(sink, "%.300s cannot be written: %s", sink->path, strerror(errno));
     if (written <= 0)
@@ -150,17 +149,6 @@ static uint64_t block_check(const struct block *block, const void *payload) {
                               (uint64_t)block->serial << 32 | block->bytes);
 }
 
-/* "FILE.part"; NULL if memory ran out. */
-static char *part_name(const char *path) {
-  size_t n = strlen(path);
-  char *name = malloc(n + sizeof ".part");
-  if (name != NULL) {
-    strcpy(name, path);
-    strcpy(name + n, ".part");
-  }
-  return name;
-}
-
 bool sink_create(struct sink *sink, const char *path, uint32_t format) {
   struct header header = {.format = format, .order = SINK_ORDER};
   struct stat info;
@@ -169,13 +157,8 @@ bool sink_create(struct sink *sink, const char *path, uint32_t format) {
     fail(sink, "%.300s is not a regular file", path);
     return false;
   }
-  sink->part = part_name(path);
-  if (sink->part != NULL)
-    sink->file = open(sink->part, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0666);
-  if (sink->file < 0) {
+  if (!staged_open(&sink->staged, path)) {
     fail(sink, "%.300s cannot be written: %s", path, strerror(errno));
-    free(sink->part); /* whatever has this name is not ours */
-    sink->part = NULL;
     return false;
   }
   memcpy(header.magic, magic, sizeof magic);
@@ -285,31 +268,12 @@ static bool commit_read(struct sink *sink) {
   return !sink->failed;
 }
 
-/* The new name of a file is in its folder, which is written apart from it. */
-static void flush_folder(const struct sink *sink) {
-  char *folder = strdup(sink->path);
-  char *slash = folder == NULL ? NULL : strrchr(folder, '/');
-  if (slash != NULL)
-    slash[slash == folder ? 1 : 0] = '\0';
-  int file = folder == NULL ? -1 : open(slash == NULL ? "." : folder, O_RDONLY | O_CLOEXEC);
-  if (file >= 0) {
-    (void)fsync(file);
-    close(file);
-  }
-  free(folder);
-}
-
 static bool commit_written(struct sink *sink) {
   if (sink->at > 0)
     write_block(sink);
   write_block(sink);
-  if (!sink->failed && (fsync(sink->file) != 0 || rename(sink->part, sink->path) != 0))
+  if (!sink->failed && !staged_commit(&sink->staged, true))
     fail(sink, "%.300s cannot be written: %s", sink->path, strerror(errno));
-  if (!sink->failed) {
-    free(sink->part); /* there is no file of this name any more */
-    sink->part = NULL;
-    flush_folder(sink);
-  }
   drop(sink);
   return !sink->failed;
 }

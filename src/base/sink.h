@@ -1,7 +1,7 @@
 /* sink.h - binary files that are whole or refused, for what a search saves of itself.
  *
  * A stream of bytes in checked blocks after a header with a format number. It is written to
- * FILE.part beside the file, flushed to the disk and renamed only when it is complete, so a
+ * a staged file (staged.h), flushed to the disk and renamed only when it is complete, so a
  * process killed at any moment leaves the file of before or the new one. Reading refuses
  * foreign, older, truncated and damaged files; no byte is handed out before its block's
  * checksum was compared.

@@ -6,8 +6,8 @@
 #include "report/outfile.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <stdint.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -38,62 +38,35 @@ bool outfile_holds_other(const char *path, const struct outfile_kind *kind) {
   return true;
 }
 
-/* "dir/name" -> "dir/.name.XXXXXX"; NULL if memory ran out. */
-static char *temporary_name(const char *path) {
-  const char *slash = strrchr(path, '/');
-  const char *base = slash == NULL ? path : slash + 1;
-  size_t folder = (size_t)(base - path);
-  /* Cut, so that a name of the greatest length still leaves room for the rest. */
-  size_t length = strnlen(base, 200);
-  char *name = malloc(folder + length + 16);
-  if (name == NULL)
-    return NULL;
-  memcpy(name, path, folder);
-  name[folder] = '.';
-  memcpy(name + folder + 1, base, length);
-  memcpy(name + folder + 1 + length, ".XXXXXX", 8);
-  return name;
-}
-
-static bool open_temporary(struct outfile *out) {
-  out->temporary = temporary_name(out->path);
-  if (out->temporary == NULL)
-    return false;
-  int file = mkostemp(out->temporary, 0);
-  if (file >= 0) {
-    mode_t mask = umask(0);
-    umask(mask);
-    (void)!fchmod(file, 0666 & ~mask);
-    out->file = fdopen(file, "w");
-    if (out->file != NULL)
-      return true;
+/* Opens the stream on a copy of the descriptor. */
+static bool open_stream(struct outfile *out, int descriptor) {
+  const int file = fcntl(descriptor, F_DUPFD_CLOEXEC, 0);
+  out->file = file < 0 ? NULL : fdopen(file, "w");
+  if (out->file != NULL)
+    return true;
+  if (file >= 0)
     close(file);
-    unlink(out->temporary);
-  }
-  free(out->temporary);
-  out->temporary = NULL;
+  staged_drop(&out->staged);
   return false;
 }
 
 bool outfile_open(struct outfile *out, const char *path) {
   struct stat info;
-  *out = (struct outfile){.path = path};
+  *out = (struct outfile){0};
   if (strcmp(path, "-") == 0) {
     out->file = stdout;
     return true;
   }
-  bool exists = stat(path, &info) == 0;
-  if (!exists && errno != ENOENT)
-    return false;
+  const bool exists = stat(path, &info) == 0;
   if (exists && !S_ISREG(info.st_mode)) {
-    if (S_ISDIR(info.st_mode)) {
-      errno = EISDIR;
-      return false;
-    }
     out->file = fopen(path, "w");
     return out->file != NULL;
   }
-  return open_temporary(out);
+  const int descriptor = exists ? staged_descriptor(path) : -1;
+  if (descriptor < 0)
+    return staged_open(&out->staged, path) && open_stream(out, out->staged.file);
+  fflush(stdout);
+  return open_stream(out, descriptor);
 }
 
 bool outfile_commit(struct outfile *out) {
@@ -104,16 +77,12 @@ bool outfile_commit(struct outfile *out) {
     fine = false;
     why = errno;
   }
-  if (out->temporary != NULL) {
-    if (fine && rename(out->temporary, out->path) != 0) {
-      fine = false;
-      why = errno;
-    }
-    if (!fine)
-      unlink(out->temporary);
-    free(out->temporary);
+  if (fine && out->staged.target != NULL && !staged_commit(&out->staged, false)) {
+    fine = false;
+    why = errno;
   }
-  *out = (struct outfile){.path = out->path};
+  staged_drop(&out->staged);
+  out->file = NULL;
   errno = why != 0 ? why : EIO;
   return fine;
 }
@@ -121,9 +90,6 @@ bool outfile_commit(struct outfile *out) {
 void outfile_abandon(struct outfile *out) {
   if (out->file != NULL && out->file != stdout)
     fclose(out->file);
-  if (out->temporary != NULL) {
-    unlink(out->temporary);
-    free(out->temporary);
-  }
-  *out = (struct outfile){.path = out->path};
+  staged_drop(&out->staged);
+  out->file = NULL;
 }

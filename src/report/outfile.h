@@ -2,19 +2,21 @@
  *
  * What is written goes to a temporary file in the folder of the target and
  * takes the target's name only when it is complete. A target that exists and is
- * no regular file (a pipe, a terminal, /dev/null) is written to directly, and
+ * no regular file (a pipe, a terminal, /dev/null), or that stands for an open
+ * descriptor (/dev/stdout), is written to directly, and
  * "-" means standard output.
  */
 #ifndef CAIRN_REPORT_OUTFILE_H
 #define CAIRN_REPORT_OUTFILE_H
+
+#include "base/staged.h"
 
 #include <stdbool.h>
 #include <stdio.h>
 
 struct outfile {
   FILE *file;
-  const char *path; /* the caller's */
-  char *temporary;  /* NULL: written directly */
+  struct staged staged; /* without a target: written directly */
 };
 
 /* What the program writes into files of a kind, so that it knows its own. */

@@ -3,6 +3,7 @@
 #include "base/bits.h"
 #include "base/sink.h"
 
+#include <dirent.h>
 #include <setjmp.h>
 #include <signal.h>
 #include <stdarg.h>
@@ -31,7 +32,7 @@ static int set_up(void **state) {
   if (mkdtemp(w->folder) == NULL)
     return -1;
   snprintf(w->path, sizeof w->path, "%s/file", w->folder);
-  snprintf(w->part, sizeof w->part, "%s.part", w->path);
+  snprintf(w->part, sizeof w->part, "%s/.file.%d-0", w->folder, (int)getpid());
   w->budget = budget_open(0);
   w->sink = sink_open(w->budget);
   w->bytes = malloc(LARGE);
@@ -42,9 +43,21 @@ static int set_up(void **state) {
   return 0;
 }
 
+/* Files in the folder, other than the one that is written. */
+static int others(const struct world *w) {
+  DIR *folder = opendir(w->folder);
+  int n = -2; /* "." and ".." */
+  if (folder == NULL)
+    return -1;
+  for (const struct dirent *entry; (entry = readdir(folder)) != NULL;)
+    n += strcmp(entry->d_name, "file") != 0;
+  closedir(folder);
+  return n;
+}
+
 static int tear_down(void **state) {
   struct world *w = *state;
-  bool clean = access(w->part, F_OK) != 0;
+  bool clean = others(w) == 0;
   sink_close(w->sink);
   budget_close(w->budget);
   unlink(w->path);
@@ -201,9 +214,9 @@ static void keeps_the_file_before(void **state) {
   assert_true(write_file(w, SMALL));
   assert_true(sink_create(w->sink, w->path, FORMAT));
   sink_put(w->sink, w->bytes, LARGE);
-  assert_int_equal(access(w->part, F_OK), 0);
+  assert_true(sink_bytes(w->sink) >= LARGE);
   assert_true(read_file(w)); /* drops what was begun */
-  assert_int_not_equal(access(w->part, F_OK), 0);
+  assert_int_equal(others(w), 0);
   assert_true(sink_create(w->sink, w->path, FORMAT));
   sink_refuse(w->sink, "is not wanted");
   assert_false(sink_commit(w->sink));
@@ -234,17 +247,18 @@ static void says_that_the_disk_is_full(void **state) {
     setrlimit(RLIMIT_FSIZE, &before);
     assert_false(written);
     assert_non_null(strstr(sink_why(w->sink), "cannot be written: File too large"));
-    assert_int_not_equal(access(w->part, F_OK), 0);
+    assert_int_equal(others(w), 0);
     assert_true(read_file(w));
   }
 }
 
-/* Nobody's link is followed. */
+/* A link that has the first temporary name is neither followed nor removed. */
 static void follows_no_link(void **state) {
   struct world *w = *state;
   assert_true(write_file(w, SMALL));
-  assert_int_equal(symlink(w->path, w->part), 0);
-  assert_false(write_file(w, LARGE));
+  assert_int_equal(symlink("victim", w->part), 0);
+  assert_true(write_file(w, LARGE));
+  assert_int_equal(others(w), 1);
   assert_int_equal(unlink(w->part), 0);
   assert_true(read_file(w));
 }

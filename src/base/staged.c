@@ -1,0 +1,156 @@
+/* staged.c - a file that replaces its target atomically once it is complete.
+ *
+ * Where the file system allows it, the file has no name while it is written (O_TMPFILE), so a
+ * killed process leaves nothing behind. It gets an unused name next to the target just before
+ * the rename, or from the start on other file systems.
+ */
+#include "base/staged.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+enum { MOST_LINKS = 40, MOST_NAMES = 1000 };
+
+static const char descriptors[] = "/proc/self/fd";
+
+static const char *base_name(const char *path) {
+  const char *slash = strrchr(path, '/');
+  return slash == NULL ? path : slash + 1;
+}
+
+/* The path of `name` in the folder of `path`; NULL if memory ran out. */
+static char *sibling(const char *path, const char *name) {
+  char *result;
+  return asprintf(&result, "%.*s%s", (int)(base_name(path) - path), path, name) < 0 ? NULL
+                                                                                    : result;
+}
+
+static int open_folder(const char *path, int flags) {
+  char *folder = sibling(path, ".");
+  const int file = folder == NULL ? -1 : open(folder, flags | O_CLOEXEC, 0666);
+  free(folder);
+  return file;
+}
+
+static bool is_descriptor(const char *path) {
+  char *folder = sibling(path, ".");
+  struct stat a, b;
+  const bool same = folder != NULL && stat(folder, &a) == 0 && stat(descriptors, &b) == 0 &&
+                    a.st_dev == b.st_dev && a.st_ino == b.st_ino;
+  free(folder);
+  return same;
+}
+
+char *staged_resolve(const char *path) {
+  char *at = strdup(path), link[PATH_MAX];
+  for (int i = 0; at != NULL && i <= MOST_LINKS; i++) {
+    const ssize_t n = readlink(at, link, sizeof link - 1);
+    if (n < 0 || is_descriptor(at))
+      return at;
+    link[n] = '\0';
+    char *next = link[0] == '/' ? strdup(link) : sibling(at, link);
+    free(at);
+    at = next;
+  }
+  errno = at == NULL ? ENOMEM : ELOOP;
+  free(at);
+  return NULL;
+}
+
+int staged_descriptor(const char *path) {
+  char *end = staged_resolve(path);
+  const int file =
+      end != NULL && is_descriptor(end) ? (int)strtol(base_name(end), NULL, 10) : -1;
+  free(end);
+  return file;
+}
+
+/* Gives the open file this name, or creates the file. Fails if the name is taken. */
+static bool take_name(struct staged *s, const char *name) {
+  if (s->file < 0) {
+    s->file = open(name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+    return s->file >= 0;
+  }
+  char self[40];
+  snprintf(self, sizeof self, "%s/%d", descriptors, s->file);
+  return linkat(AT_FDCWD, self, AT_FDCWD, name, AT_SYMLINK_FOLLOW) == 0;
+}
+
+static bool take_unused_name(struct staged *s) {
+  for (int i = 0; i < MOST_NAMES; i++) {
+    char name[NAME_MAX + 1];
+    snprintf(name, sizeof name, ".%.200s.%ld-%d", base_name(s->target), (long)getpid(), i);
+    char *path = sibling(s->target, name);
+    if (path != NULL && take_name(s, path)) {
+      s->temporary = path;
+      return true;
+    }
+    free(path);
+    if (errno != EEXIST)
+      break;
+  }
+  return false;
+}
+
+/* As far as the user and the file system are able to. */
+static void copy_permissions(int file, const struct stat *old) {
+  if (fchown(file, old->st_uid, old->st_gid) != 0)
+    (void)!fchown(file, (uid_t)-1, old->st_gid);
+  (void)!fchmod(file, old->st_mode & 0777);
+}
+
+bool staged_open(struct staged *s, const char *path) {
+  struct stat old;
+  *s = (struct staged){.file = -1};
+  /* This also fails for a link that the kernel forbids this user to follow. */
+  const bool exists = stat(path, &old) == 0;
+  if (!exists && errno != ENOENT)
+    return false;
+  s->target = staged_resolve(path);
+  if (s->target == NULL)
+    return false;
+  if (access(descriptors, X_OK) == 0)
+    s->file = open_folder(s->target, O_TMPFILE | O_WRONLY);
+  if (s->file < 0 && !take_unused_name(s)) {
+    staged_drop(s);
+    return false;
+  }
+  if (exists)
+    copy_permissions(s->file, &old);
+  return true;
+}
+
+bool staged_commit(struct staged *s, bool durable) {
+  const bool done = (!durable || fsync(s->file) == 0) &&
+                    (s->temporary != NULL || take_unused_name(s)) &&
+                    rename(s->temporary, s->target) == 0;
+  if (done) {
+    free(s->temporary);
+    s->temporary = NULL;
+  }
+  const int folder = done && durable ? open_folder(s->target, O_RDONLY) : -1;
+  if (folder >= 0) {
+    (void)fsync(folder);
+    close(folder);
+  }
+  staged_drop(s);
+  return done;
+}
+
+void staged_drop(struct staged *s) {
+  const int why = errno;
+  if (s->target != NULL && s->file >= 0)
+    close(s->file);
+  if (s->temporary != NULL)
+    unlink(s->temporary);
+  free(s->temporary);
+  free(s->target);
+  *s = (struct staged){.file = -1};
+  errno = why;
+}

@@ -1,0 +1,33 @@
+/* staged.h - a file that replaces its target atomically once it is complete.
+ *
+ * Symbolic links to the target stay links, the target keeps its permissions, and no other
+ * existing file is touched. Functions that fail set errno.
+ */
+#ifndef CAIRN_BASE_STAGED_H
+#define CAIRN_BASE_STAGED_H
+
+#include <stdbool.h>
+
+struct staged {
+  char *target;    /* with links resolved; NULL: nothing is staged */
+  char *temporary; /* NULL while the file has no name */
+  int file;        /* to write to */
+};
+
+/* The path at the end of a chain of symbolic links, which need not exist. The caller frees it.
+ * NULL on failure. */
+char *staged_resolve(const char *path);
+
+/* The descriptor of this process that a path such as /dev/stdout stands for, or -1. */
+int staged_descriptor(const char *path);
+
+bool staged_open(struct staged *, const char *path);
+
+/* Replaces the target, or leaves it as it was; either way nothing is staged afterwards.
+ * `durable`: the contents and the name are flushed to the disk. */
+bool staged_commit(struct staged *, bool durable);
+
+/* Discards the file, if one is staged. Keeps errno. */
+void staged_drop(struct staged *);
+
+#endif
