@@ -1,4 +1,4 @@
-/* again.c - where a counterexample is kept, and the command that shows it again.
+/* again.c - where a counterexample is kept, and the commands that show it again or resume.
  *
  * Without --trail the file is called after the model. Where a run of another model is there, or
  * of this one with other options, a number is added to the name, so that none is lost unseen.
@@ -53,8 +53,47 @@ static const char *command_of(const struct check *c) {
                       quoted_word(arena, model), quoted_word(arena, trail), input_again(c));
 }
 
+/* The command line as it was typed, but resuming from this file. */
+static const char *resume_command(const struct check *c, const char *file) {
+  const struct options *o = c->checkpoint.typed;
+  struct arena *arena = c->loaded.arena;
+  const char *words = "", *model = quoted_word(arena, c->loaded.path);
+  for (uint32_t i = 0; i < o->n_given; i++) {
+    const char *text = o->given[i].text;
+    if (o->given[i].option != OPTION_RESUME)
+      words =
+          arena_printf(arena, "%s--%s %s%s", words, options_entry(o->given[i].option)->name,
+                       text == NULL ? "" : quoted_word(arena, text), text == NULL ? "" : " ");
+  }
+  words = arena_printf(arena, "%s--resume %s", words, quoted_word(arena, file));
+  const bool dashes = c->loaded.path[0] == '-' && c->loaded.path[1] != '\0';
+  return arena_printf(arena, "%s check %s %s%s%s", quoted_word(arena, o->program),
+                      dashes ? words : model, dashes ? "-- " : "", dashes ? model : words,
+                      input_again(c));
+}
+
+void again_print_resume(const struct check *c) {
+  const struct checkpoint *p = &c->checkpoint;
+  const char *command = p->written > 0 ? p->from_write : p->from_resume;
+  const enum search_limit limit = c->now.result.limit;
+  const bool stopped =
+      limit == SEARCH_INTERRUPTED || (limit == SEARCH_TIME && !check_given(c, OPTION_QUIET));
+  if (!stopped || p->typed == NULL)
+    return;
+  fflush(stdout);
+  if (command == NULL)
+    fputs("warning: the search stopped before a checkpoint was written\n", c->o->messages);
+  else
+    fprintf(c->o->messages, "note: this command resumes the search%s:\n%s\n",
+            c->model_is_gone ? ", with the model on standard input" : "", command);
+}
+
 void again_prepare(struct check *c) {
   const struct options *o = c->o;
+  if (c->checkpoint.write != NULL)
+    c->checkpoint.from_write = resume_command(c, c->checkpoint.write);
+  if (c->checkpoint.resume != NULL)
+    c->checkpoint.from_resume = resume_command(c, c->checkpoint.resume);
   c->trail_path = check_given(c, OPTION_TRAIL) ? o->value[OPTION_TRAIL].text : name_of(c, 1);
   const char **option = ARENA_ARRAY(c->loaded.arena, o->n_given + 1, const char *);
   c->n_trail_options = 0;

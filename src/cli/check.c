@@ -87,16 +87,38 @@ static bool reports_truncation(const struct check *c) {
   return (c->o->value[OPTION_WARN].number & OPTIONS_TRUNCATION) != 0;
 }
 
+/* What a model says of its runs and nobody can check does not matter then. */
+static bool asks_of_states_only(const struct options *o) {
+  const struct option_value *property = &o->value[OPTION_PROPERTY];
+  return property->given && (property->number & OPTIONS_ACCEPTANCE) == 0;
+}
+
+static void set_options(struct check *c, const struct options *o) {
+  c->o = o;
+  /* Rejected, until there is something better to say. */
+  c->now.outcome = (struct outcome){.version = CAIRN_VERSION,
+                                    .model = o->operand[0],
+                                    .verdict = OUTCOME_REJECTED,
+                                    .asked = asks_of_states_only(o),
+                                    .counted_all = o->value[OPTION_KEEP_GOING].given,
+                                    .order = o->value[OPTION_ORDER].text,
+                                    .reduce = o->value[OPTION_REDUCE].text,
+                                    .forget = o->value[OPTION_FORGET].text,
+                                    .progress = o->value[OPTION_PROGRESS].text,
+                                    .store = o->value[OPTION_STORE].text};
+}
+
 static bool load(struct check *c) {
   struct loaded *l = &c->loaded;
   bool fine = loaded_start(l, c->o);
   if (fine) {
     arena_guard_last(l->arena, &c->spent);
+    const char *why = checkpoint_open(&c->checkpoint, c->o, l, &c->search.checkpoint);
+    set_options(c, l->o);
     c->invariant = loaded_invariants(l, c->o, &c->n_invariants);
     c->n_runs = (uint32_t)c->o->value[OPTION_RUNS].number;
-    const char *why = methods_read(&c->methods, c->o, l, &c->search);
     if (why == NULL)
-      why = checkpoint_open(&c->checkpoint, c->o, l, &c->search.checkpoint);
+      why = methods_read(&c->methods, c->o, l, &c->search);
     if (why != NULL)
       return refuse(c, why);
     c->now.outcome.strategy = c->methods.strategy_text;
@@ -113,6 +135,8 @@ static bool load(struct check *c) {
   }
   c->now.outcome.shape = l->ts->shape;
   const char *why = claims_choose(c);
+  if (why == NULL)
+    why = checkpoint_keep_old(&c->checkpoint, l->arena);
   return why == NULL || refuse(c, why);
 }
 
@@ -298,6 +322,8 @@ static bool search_task(struct check *c, struct check_task *task, double began, 
   c->now.outcome.result = NULL; /* the one of the task before was taken off */
   c->now.result = (struct search_result){.budget = c->loaded.budget};
   const char *why = claims_begin(c, task);
+  if (why == NULL)
+    why = resume_compare(c);
   if (why != NULL)
     return refuse(c, why);
   if (!check_wrap(c) || !prepare(c))
@@ -312,9 +338,6 @@ static bool search_task(struct check *c, struct check_task *task, double began, 
     search_result_free(&c->now.result);
     return refuse(c, sink_why(c->checkpoint.sink));
   }
-  if (c->checkpoint.failure[0] != '\0')
-    fprintf(c->o->messages, "warning: a checkpoint was not written: %s\n",
-            c->checkpoint.failure);
   note_run(c);
   claims_end(c, task);
   return true;
@@ -381,25 +404,9 @@ static bool search(struct check *c) {
   return fine;
 }
 
-/* What a model says of its runs and nobody can check does not matter then. */
-static bool asks_of_states_only(const struct options *o) {
-  const struct option_value *property = &o->value[OPTION_PROPERTY];
-  return property->given && (property->number & OPTIONS_ACCEPTANCE) == 0;
-}
-
 void check_open(struct check *c, const struct options *o) {
-  *c = (struct check){.o = o, .began = clock_now()};
-  /* Rejected, until there is something better to say. */
-  c->now.outcome = (struct outcome){.version = CAIRN_VERSION,
-                                    .model = o->operand[0],
-                                    .verdict = OUTCOME_REJECTED,
-                                    .asked = asks_of_states_only(o),
-                                    .counted_all = o->value[OPTION_KEEP_GOING].given,
-                                    .order = o->value[OPTION_ORDER].text,
-                                    .reduce = o->value[OPTION_REDUCE].text,
-                                    .forget = o->value[OPTION_FORGET].text,
-                                    .progress = o->value[OPTION_PROGRESS].text,
-                                    .store = o->value[OPTION_STORE].text};
+  *c = (struct check){.began = clock_now()};
+  set_options(c, o);
 }
 
 /* Before and after searches, too, a call of the model's own code that lasts has its limit. */

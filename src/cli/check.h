@@ -112,6 +112,11 @@ struct trailfile;
 void again_prepare(struct check *);
 void again_choose(struct check *, const struct trailfile *);
 void again_print(const struct check *, FILE *);
+/* After an interrupt or the time limit: says which command resumes from the checkpoint. */
+void again_print_resume(const struct check *);
+/* resume.c: once the methods of the first task are chosen, a sentence about an option that
+ * contradicts the checkpoint of --resume, or NULL. */
+const char *resume_compare(struct check *);
 /* wrap.c: puts the decorators that the options name around the model; false: no memory. */
 bool check_wrap(struct check *);
 /* Closes them, and the product. */

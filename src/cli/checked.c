@@ -52,6 +52,7 @@ int command_check(const struct options *o) {
   int status = outcome_status(&c.now.outcome);
   if (!check_write_json(&c) && status == 0)
     status = 3;
+  again_print_resume(&c);
   guard_stop_by(outer);
   check_close(&c);
   return status;

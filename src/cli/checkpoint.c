@@ -1,49 +1,29 @@
 /* checkpoint.c - the options --checkpoint FILE[,SECONDS] and --resume FILE. See checkpoint.h.
  *
- * The options on which a search depends are kept as a text, so that a mistake can be explained.
- * Which options these are not is said here: limits of time and memory, what is printed and
- * where it goes.
+ * The options on which a search depends are kept as a text: see settings.h.
  */
 #include "cli/checkpoint.h"
 
+#include "cli/settings.h"
+
 #include "base/bits.h"
 #include "base/clock.h"
+#include "base/source.h"
+#include "base/staged.h"
+#include "base/terminal.h"
+#include "report/outfile.h"
 
+#include <errno.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
-enum { FORMAT = 14, EVERY = 600 /* seconds */, MOST_TEXT = 4096 };
+enum { FORMAT = 14, EVERY = 600 /* seconds */, MOST_TEXT = 1 << 24 };
 
-/* The search is the same without it. */
-static bool is_beside(enum option option) {
-  static const enum option beside[] = {OPTION_CHECKPOINT, OPTION_RESUME,     OPTION_MEMORY,
-                                       OPTION_TIME,       OPTION_MAX_STATES, OPTION_MAX_VISITS,
-                                       OPTION_JSON,       OPTION_TRAIL,      OPTION_FORCE,
-                                       OPTION_QUIET,      OPTION_COLOR,      OPTION_COMPILER};
-  for (uint32_t i = 0; i < sizeof beside / sizeof *beside; i++)
-    if (beside[i] == option)
-      return true;
-  return false;
-}
-
-/* "--order dfs --store tree", in the order of the table. NULL: memory ran out. */
-static const char *options_text(const struct options *o, struct arena *arena) {
-  const char *text = "";
-  for (uint32_t option = 0; option < OPTIONS && text != NULL; option++)
-    for (uint32_t i = 0; i < o->n_given && text != NULL; i++) {
-      const struct option_given *given = &o->given[i];
-      if (given->option != (enum option)option || is_beside(given->option))
-        continue;
-      const char *name = options_entry(given->option)->name, *space = *text ? " " : "";
-      text = given->text == NULL
-                 ? arena_printf(arena, "%s%s--%s", text, space, name)
-                 : arena_printf(arena, "%s%s--%s %s", text, space, name, given->text);
-    }
-  return text;
-}
-
-/* Of the whole text: the file holds only its beginning. */
+/* Of the whole text: a file may hold only its beginning. */
 static uint64_t text_hash(const char *text) {
   uint64_t hash = strlen(text);
   for (; *text != '\0'; text++) {
@@ -70,21 +50,55 @@ static void put_head(const struct checkpoint *c, struct sink *sink) {
       sink_put_number(sink, *c->note[i]);
 }
 
+const char *checkpoint_mismatch(const struct checkpoint *c, struct arena *arena,
+                                const char *detail) {
+  return arena_printf(arena, "%s was written with other options (%.200s%s): %s", c->resume,
+                      *c->options == '\0' ? "none" : c->options,
+                      strlen(c->options) > 200 ? "..." : "", detail);
+}
+
 /* The part that can be read before the model. */
-static void take_head(struct checkpoint *c, uint32_t *places) {
+static const char *take_head(struct checkpoint *c, struct loaded *l) {
   struct sink *sink = c->sink;
-  char found[MOST_TEXT + 1], why[160];
   sink_section(sink, "checkpoint");
-  *places = (uint32_t)sink_take_count(sink, UINT32_MAX);
-  uint64_t n = sink_take_count(sink, MOST_TEXT);
+  l->places = (uint32_t)sink_take_count(sink, UINT32_MAX);
+  const uint64_t n = sink_take_count(sink, MOST_TEXT);
+  char *found = arena_alloc(l->arena, n + 1);
   sink_take(sink, found, n);
   found[n] = '\0';
-  uint64_t hash = sink_take_number(sink);
-  if (strncmp(found, c->options, MOST_TEXT) == 0 && hash == text_hash(c->options))
+  const uint64_t hash = sink_take_number(sink);
+  if (!sink_is_fine(sink))
+    return sink_why(sink);
+  if (hash == text_hash(c->options))
+    return NULL;
+  c->options = found;
+  if (hash != text_hash(found))
+    return checkpoint_mismatch(c, l->arena,
+                               "it holds only a part of them, so repeat them exactly");
+  const struct options *saved = settings_merge(c->typed, found, true, l->arena);
+  c->asked = settings_merge(c->typed, found, false, l->arena);
+  const char *problem = saved->problem[0] != '\0' ? saved->problem : c->asked->problem;
+  if (*problem != '\0')
+    return checkpoint_mismatch(c, l->arena, problem);
+  c->options = settings_text(saved, l->arena);
+  l->o = saved;
+  loaded_read_how(l, saved);
+  return NULL;
+}
+
+/* A failure is reported when it begins, changes or ends. */
+static void report_failure(struct checkpoint *c, const char *why) {
+  FILE *out = c->typed->messages;
+  if (strcmp(c->failure, why) == 0)
     return;
-  snprintf(why, sizeof why, "was written with other options: %.100s%s", n == 0 ? "none" : found,
-           n > 100 ? "..." : "");
-  sink_refuse(sink, why);
+  snprintf(c->failure, sizeof c->failure, "%s", why);
+  if (terminal_is(out))
+    fputc('\n', out); /* ends the progress line */
+  if (*why == '\0')
+    fprintf(out, "note: the checkpoint %s is being written again\n", c->write);
+  else
+    fprintf(out, "warning: a checkpoint was not written: %s\n", why);
+  fflush(out);
 }
 
 /* Called between two expansions, when it is time. That a file cannot be written is no reason to
@@ -99,11 +113,43 @@ static bool write_file(void *context, struct search *search) {
   if (sink_commit(c->sink)) {
     c->written++;
     c->bytes = sink_bytes(c->sink);
-  } else {
-    snprintf(c->failure, sizeof c->failure, "%s", sink_why(c->sink));
   }
+  report_failure(c, sink_why(c->sink));
   c->seconds += clock_now() - began;
   return true;
+}
+
+/* A hard link leaves the file in place until this search has a checkpoint of its own. */
+const char *checkpoint_keep_old(const struct checkpoint *c, struct arena *arena) {
+  struct stat info;
+  if (c->write == NULL || stat(c->write, &info) != 0 || info.st_size == 0 ||
+      outfile_holds_other(c->write, &outfile_checkpoint) ||
+      (c->resume != NULL && source_same_file(c->write, c->resume)))
+    return NULL;
+  char *path = staged_resolve(c->write), name[PATH_MAX + 16];
+  bool kept = false;
+  for (uint32_t i = 1; path != NULL && !kept; i++) {
+    snprintf(name, sizeof name, "%s.%u", path, i);
+    if (lstat(name, &info) == 0)
+      kept = S_ISREG(info.st_mode) && source_same_file(path, name);
+    else if (link(path, name) == 0 || (errno != EEXIST && rename(path, name) == 0))
+      kept = true;
+    else
+      break;
+  }
+  const int why = errno;
+  free(path);
+  if (!kept)
+    return arena_printf(arena,
+                        "%s holds a checkpoint that cannot be kept under another name (%s): "
+                        "add --resume to continue from it, or name another file",
+                        c->write, strerror(why));
+  fprintf(
+      c->typed->messages,
+      "warning: %s holds the checkpoint of an earlier search; it is kept as %s, which --resume "
+      "can continue\n",
+      c->write, name);
+  return NULL;
 }
 
 /* ---- the options ---------------------------------------------------------------------- */
@@ -145,18 +191,17 @@ const char *checkpoint_open(struct checkpoint *c, const struct options *o, struc
   c->resume = o->value[OPTION_RESUME].text;
   if (write == NULL && c->resume == NULL)
     return NULL;
-  c->options = options_text(o, l->arena);
+  c->typed = o;
+  c->options = settings_text(o, l->arena);
   c->sink = sink_open(l->budget);
-  if (c->options == NULL || c->sink == NULL)
+  if (c->sink == NULL)
     return "too little memory for --checkpoint";
   if (write != NULL)
     why = open_write(c, write, l->arena, options);
   if (why != NULL || c->resume == NULL)
     return why;
-  if (sink_read(c->sink, c->resume, FORMAT))
-    take_head(c, &l->places);
   options->resume = c->sink;
-  return sink_is_fine(c->sink) ? NULL : sink_why(c->sink);
+  return sink_read(c->sink, c->resume, FORMAT) ? take_head(c, l) : sink_why(c->sink);
 }
 
 const char *checkpoint_begin(struct checkpoint *c, const struct ts_shape *shape) {

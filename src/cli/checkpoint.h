@@ -14,20 +14,29 @@
 #include "search/search.h"
 
 struct checkpoint {
-  const char *write, *resume; /* paths, or NULL */
-  const char *options;        /* as a text */
+  const char *write, *resume;  /* paths, or NULL */
+  const char *options;         /* as a text */
+  const struct options *typed; /* the command line */
+  const struct options *asked; /* the same, completed from the file; NULL: nothing to compare */
+  const char *from_write, *from_resume; /* the commands that resume from these files, or NULL */
   const struct ts_shape *shape;
   uint64_t *note[2]; /* numbers of the caller's, or NULL */
   struct sink *sink;
   uint64_t written, bytes; /* files, each over the one before; of the last one */
   double seconds;          /* that writing took */
-  char failure[600];       /* why the last one that failed was not written; "": all were */
+  char failure[600];       /* why the last one was not written; "": it was */
 };
 
-/* Reads both options, and the head of the file to go on from: loaded->places becomes what it
- * was. Texts are in the arena. Returns what is wrong, a sentence, or NULL. */
+/* Reads both options, and the head of the file to resume: loaded->places becomes what it was,
+ * and loaded->o gets the settings of the file. Texts are in the arena. Returns what is wrong, a
+ * sentence, or NULL. */
 const char *checkpoint_open(struct checkpoint *, const struct options *, struct loaded *,
                             struct search_checkpoint_options *);
+/* The sentence that the file was written with other options, followed by the detail. */
+const char *checkpoint_mismatch(const struct checkpoint *, struct arena *, const char *detail);
+/* Keeps the checkpoint of another search, which this one would replace, under a second name and
+ * says so. Returns what is wrong, or NULL. */
+const char *checkpoint_keep_old(const struct checkpoint *, struct arena *);
 /* The model is known: may the search go on with it? As above. Notes are read. */
 const char *checkpoint_begin(struct checkpoint *, const struct ts_shape *);
 void checkpoint_close(struct checkpoint *);

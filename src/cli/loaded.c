@@ -198,6 +198,13 @@ static const struct {
     {OPTION_NO_DEADLOCK, 0, LANGUAGE_ENDS, true},
 };
 
+bool loaded_ignores(const struct loaded *l, enum option option) {
+  for (uint32_t i = 0; i < sizeof heeded / sizeof *heeded; i++)
+    if (heeded[i].option == option && heeded[i].values == 0 && heeded[i].mild)
+      return !(l->language->heeds & heeded[i].heeds);
+  return false;
+}
+
 /* C text may do what no fact says. Those that --reduce auto has chosen are left out silently.
  */
 static void heed_embedded(struct loaded *l) {

@@ -59,6 +59,9 @@ static inline bool loaded_is_compiled(const struct loaded *l) {
  * invariants. False, without a message, if they are not of this model, or memory ran out. */
 bool loaded_open_again(struct loaded *, const char *const *invariant, uint32_t n);
 
+/* True if the option has no effect in the model's language, after loaded_parse(). */
+bool loaded_ignores(const struct loaded *, enum option);
+
 /* The net, after loaded_parse(); NULL if the model is none. */
 const struct net_model *loaded_net(const struct loaded *);
 /* Why it cannot go backward, where it cannot. */

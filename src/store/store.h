@@ -207,6 +207,9 @@ static inline uint64_t store_hash(uint64_t mask, uint64_t hash) {
   return hash;
 }
 
+/* Bits set per state in a table of bits when the number of states is unknown. */
+#define STORE_DEFAULT_BITS 3u
+
 /* How many bits to set for each of that many states in a table of bits so that fewest states
  * are missed: ln 2 times the bits there are for each (Bloom 1970), but 1 to 64. */
 uint32_t store_best_bits(uint64_t table_bits, uint64_t states);

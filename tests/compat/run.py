@@ -30,9 +30,11 @@ def check_trail(w, golden, name, arguments, _):
 
 def check_checkpoint(w, golden, name, case, _):
     (w.folder / "saved").write_bytes(lzma.decompress((golden / f"{name}.ckpt.xz").read_bytes()))
-    done = w.run(f"check {case['arguments']} --resume saved --json result.json")
-    assert done.returncode in (0, 1, 3), done.stderr
-    same(summary(json.loads((w.folder / "result.json").read_text())), case["result"])
+    bare = " ".join([case["arguments"].split()[0], *re.findall("--allow-c", case["arguments"])])
+    for arguments in sorted({case["arguments"], bare}):
+        done = w.run(f"check {arguments} --resume saved --json result.json")
+        assert done.returncode in (0, 1, 3), done.stderr
+        same(summary(json.loads((w.folder / "result.json").read_text())), case["result"])
 
 
 def check_json(w, golden, arguments, expected, _):

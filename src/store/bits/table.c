@@ -3,8 +3,7 @@
 
 enum {
   LINE_BYTES = BITS_LINE / 8,
-  DEFAULT_BITS = 3, /* where nothing is known of the number of states */
-  CHOSEN_BITS = 8,  /* at most, unless told: from here on lines gain little (docs/stores.md) */
+  CHOSEN_BITS = 8, /* at most, unless told: from here on lines gain little (docs/stores.md) */
   ENOUGH = 64 << 20,
   STEP_LINES = (1 << 19) / 64
 };
@@ -25,7 +24,7 @@ static uint32_t choose_bits(const struct store_config *config, uint64_t table_bi
   if (config->parameter > 0)
     return config->parameter;
   if (config->states == 0)
-    return DEFAULT_BITS;
+    return STORE_DEFAULT_BITS;
   uint32_t best = store_best_bits(table_bits, 2 * config->states);
   return best < CHOSEN_BITS ? best : CHOSEN_BITS;
 }
