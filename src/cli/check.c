@@ -134,7 +134,7 @@ static bool load(struct check *c) {
     return false;
   }
   c->now.outcome.shape = l->ts->shape;
-  const char *why = claims_choose(c);
+  const char *why = fallback_choose(c);
   if (why == NULL)
     why = checkpoint_keep_old(&c->checkpoint, l->arena);
   return why == NULL || refuse(c, why);

@@ -74,6 +74,7 @@ struct check {
    * what shows it again; made before the search. */
   const char *trail_path, *trail_command, *const *trail_option;
   uint32_t n_trail_options;
+  bool omits_claims;  /* see fallback.c */
   bool model_is_gone; /* it came from a pipe */
 };
 
@@ -117,6 +118,10 @@ void again_print_resume(const struct check *);
 /* resume.c: once the methods of the first task are chosen, a sentence about an option that
  * contradicts the checkpoint of --resume, or NULL. */
 const char *resume_compare(struct check *);
+/* fallback.c: claims_choose(), but with a safety search where the options suit only that; and
+ * after the search, no "verified" if claims were left out. */
+const char *fallback_choose(struct check *);
+void fallback_judge(struct check *);
 /* wrap.c: puts the decorators that the options name around the model; false: no memory. */
 bool check_wrap(struct check *);
 /* Closes them, and the product. */

@@ -52,7 +52,7 @@ static void put_head(const struct checkpoint *c, struct sink *sink) {
 
 const char *checkpoint_mismatch(const struct checkpoint *c, struct arena *arena,
                                 const char *detail) {
-  return arena_printf(arena, "%s was written with other options (%.200s%s): %s", c->resume,
+  return arena_printf(arena, "%s was written with other options: %.200s%s (%s)", c->resume,
                       *c->options == '\0' ? "none" : c->options,
                       strlen(c->options) > 200 ? "..." : "", detail);
 }

@@ -170,15 +170,13 @@ const char *reducing_read(const struct options *o, struct loaded *l,
     if (has_beside(*text, NAME_NONE))
       return "--reduce none leaves nothing out, and goes with no other name: leave out one of "
              "them";
-    for (const char *at = *text + strlen(*text) - strlen(list);; at++) {
-      const char *end = at + strcspn(at, ",");
-      const char *why = is_repeated(*text, at, end) ? NULL : read_word(l, at, end, search);
-      if (why != NULL)
-        return why;
-      at = end;
-      if (*at == '\0')
-        break;
-    }
+  }
+  for (const char *at = *text; at != NULL;) {
+    const char *end = at + strcspn(at, ",");
+    const char *why = is_repeated(*text, at, end) ? NULL : read_word(l, at, end, search);
+    if (why != NULL)
+      return why;
+    at = *end == ',' ? end + 1 : NULL;
   }
   if (search->reduce.automatic && o->value[OPTION_QUERIES].given)
     search->reduce.kind = NULL;

@@ -235,6 +235,7 @@ bool check_write_json(struct check *c) {
 
 void check_tell(struct check *c) {
   struct budget *budget = c->loaded.budget;
+  fallback_judge(c);
   print_warnings(c);
   if (c->native.remark != NULL && !check_given(c, OPTION_QUIET))
     fprintf(c->o->messages, "note: %s\n", c->native.remark);

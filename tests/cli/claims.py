@@ -145,7 +145,7 @@ def check_a_beginning_that_nothing_repairs_is_no_cycle(t):
 
 def check_all_questions_are_judged_before_the_first_search(t):
     t.file("m.pml", COUNTS)
-    for words in [["--order", "bfs", "--cycles", "ndfs"], ["--order", "random"], ["--store", "automaton", "--cycles", "scc"],
+    for words in [["--order", "bfs", "--cycles", "ndfs"], ["--order", "random", "--claim", "again"], ["--store", "automaton", "--cycles", "scc"],
                   ["--fairness", "weak", "--store", "compact"]]:
         answer = json.loads(t.run("check", *words, "--json", "-", "m.pml", status=2).stdout)
         assert answer["verdict"] == "rejected" and answer["states"]["stored"] is None and answer["claims"] == [], answer
@@ -233,7 +233,7 @@ def check_options_that_no_search_heeds(t):
     lossy = "notes of each state what they have no room for"
     for words, says in [(["--allow-lossy", "--cycles", "scc"], lossy), (["--allow-lossy", "--fairness", "weak"], lossy),
                         (["--no-parents"], "only has an effect with ")]:
-        t.error("check", "--claim", "again", *words, "m.pml", says=says)
+        t.error("check", "--claim", "again", "--property", "acceptance", *words, "m.pml", says=says)
         t.run("check", *words, "m.pml", status=1)  # that of the properties of states does
     for words in [["--claim", "none"], ["--property", "safety"]]:
         for more in [["--cycles", "scc"], ["--fairness", "weak"]]:

@@ -95,6 +95,15 @@ def check_promela_options_on_dve_warn(t):
             assert f"warning: {option} has no effect in models of the language dve" in said, said
 
 
+def check_methods_that_suit_no_claim_check_safety(t):
+    t.file("m.pml", "bit x; init { do :: x = 1 - x od } ltl p { []<> x }")
+    assert "warning: the claims of the model are not checked" in t.run("check", "m.pml", "--forget", "cache", status=3).stderr
+    assert t.check("m.pml", "--forget", "cache", status=3)["verdict"] == "inconclusive"
+    t.run("check", "m.pml", "--forget", "cache", "--property", "safety")
+    t.error("check", "m.pml", "--forget", "cache", "--claim", "p", says="leave out --forget")
+    assert "warning: safety is checked as well" in t.run("check", "m.pml", "--claim", "p", "--no-deadlock").stderr
+
+
 def check_mistakes(t):
     t.file("m.dve", ROUND)
     for words, says in [

@@ -280,8 +280,7 @@ def check_unreached_after_resuming(t):
     again = json.loads((t.folder / "again").read_text())
     for figure in ("states", "unreached", "never_possible"):
         assert again[figure] == whole[figure], (figure, again[figure], whole[figure])
-    # What was truncated is only in the file if it was asked for.
-    t.error("check", "--resume", "c", "m.pml", says="was written with other options: --warn truncation")
+    assert t.run("check", "--resume", "c", "m.pml").stderr == "note: resuming with --warn truncation\n" + said
 
 
 def check_quiet(t):

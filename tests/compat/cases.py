@@ -108,6 +108,8 @@ JSON = [
 # Commands whose exit status is recorded.
 COMMANDS = [
     "graph formulas.pml",
+    *(f"check never.pml {method}{invariant}" for invariant in ["", " --invariant a<2"]
+      for method in ["--forget cache", "--order random", "--reduce edge-lean", "--order bfs --store tree"]),
     "graph counters.dve --format aut",
     "check counters.dve --reduce edge-lean,edge-lean",
     "check counters.dve --order dfs --reduce sleep:2 --reduce sleep:2",
