@@ -53,7 +53,8 @@ static void leave(struct tarjan *t) {
   } while (one != state);
 }
 
-bool cut_part(struct cut *c, uint64_t id) {
+/* Covers the states of a part that are reachable from those in [from, to). */
+static bool cut_from(struct cut *c, uint64_t id, uint64_t from, uint64_t to) {
   const size_t frames = (c->n + 1) * sizeof(struct visit),
                words = (c->n + 1) * sizeof(uint64_t);
   struct tarjan t = {.cut = c, .id = id};
@@ -64,7 +65,7 @@ bool cut_part(struct cut *c, uint64_t id) {
   const bool fine = t.frame != NULL && t.number != NULL && t.low != NULL && t.stack != NULL;
   if (fine)
     memset(t.number, 0, words);
-  for (uint64_t i = 0; fine && i < c->n; i++) {
+  for (uint64_t i = from; fine && i < to; i++) {
     if (c->part[i] == id && t.number[i] == 0)
       enter(&t, i);
     while (t.depth > 0)
@@ -78,4 +79,34 @@ bool cut_part(struct cut *c, uint64_t id) {
   budget_free(c->budget, BUDGET_OTHER, t.low, words);
   budget_free(c->budget, BUDGET_OTHER, t.stack, words);
   return fine;
+}
+
+bool cut_part(struct cut *c, uint64_t id) {
+  return cut_from(c, id, 0, c->n);
+}
+
+static uint64_t graph_first(const void *graph, uint64_t node) {
+  return ((const struct cut_graph *)graph)->first[node];
+}
+
+static uint64_t graph_to(const void *graph, uint64_t arc) {
+  return ((const struct cut_graph *)graph)->to[arc];
+}
+
+uint32_t cut_graph(struct arena *arena, const struct cut_graph *g, uint32_t root,
+                   uint32_t *of) {
+  struct cut c = {.budget = arena_budget(arena),
+                  .n = g->n,
+                  .part = ARENA_ARRAY(arena, g->n, uint64_t),
+                  .parts = 1,
+                  .context = g,
+                  .first = graph_first,
+                  .to = graph_to};
+  for (uint32_t i = 0; i < g->n; i++)
+    c.part[i] = 1;
+  if (!(root == CUT_NONE ? cut_part(&c, 1) : cut_from(&c, 1, root, root + UINT64_C(1))))
+    arena_spent(arena);
+  for (uint32_t i = 0; i < g->n; i++)
+    of[i] = c.part[i] == 1 ? CUT_NONE : (uint32_t)(c.part[i] - 2);
+  return (uint32_t)(c.parts - 1);
 }

@@ -2,7 +2,7 @@
 #ifndef CAIRN_BASE_CUT_H
 #define CAIRN_BASE_CUT_H
 
-#include "base/budget.h"
+#include "base/arena.h"
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -20,5 +20,18 @@ struct cut {
 /* Cuts the states of a part into components, each with an id of its own above all that there
  * are. False if memory ran out; then the parts mean nothing. */
 bool cut_part(struct cut *, uint64_t id);
+
+#define CUT_NONE UINT32_MAX
+
+/* A small graph in arrays: the arcs of node i lead to to[first[i]] .. to[first[i + 1] - 1]. */
+struct cut_graph {
+  uint32_t n;
+  const uint32_t *first, *to;
+};
+
+/* Fills of[] with each node's component and returns their number. Components count from 0, and
+ * no arc leads to a higher one. Unless `root` is CUT_NONE, nodes that it does not reach get
+ * CUT_NONE. If memory runs out, it jumps to the arena's guard. */
+uint32_t cut_graph(struct arena *, const struct cut_graph *, uint32_t root, uint32_t *of);
 
 #endif

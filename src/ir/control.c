@@ -2,78 +2,24 @@
  *
  * Without a look at any value: an edge that is on no cycle is taken at most once by each
  * instance, so a template that is run on such edges only is run at most as often as they
- * follow each other on one path. The strongly connected components are found by Tarjan's
- * algorithm
- * ("Depth-first search and linear graph algorithms", SIAM J. Comput. 1, 1972), which numbers
- * them so that each edge between two leads to the smaller number: one pass in that order
+ * follow each other on one path. The strongly connected components are numbered
+ * so that each edge between two leads to the smaller number: one pass in that order
  * finds the longest paths.
  */
 #include "ir/control.h"
 
+#include "base/cut.h"
+
 #include <string.h>
 
-struct tarjan {
-  struct control *control;
-  uint32_t *order, *low; /* by location; order 0: not reached yet */
-  uint32_t *stack,
-      *next;      /* locations whose component is not known; by location, its next edge */
-  uint32_t *path; /* locations whose edges are being followed */
-  uint32_t n_order, n_stack, n_path;
-};
-
-#define CONTROL_NONE UINT32_MAX
-
-static void enter(struct tarjan *t, uint32_t location) {
-  t->order[location] = t->low[location] = ++t->n_order;
-  t->next[location] = t->control->first[location];
-  t->stack[t->n_stack++] = location;
-  t->path[t->n_path++] = location;
-}
-
-/* All edges of the location on top of the path have been followed. */
-static void leave(struct tarjan *t) {
-  uint32_t location = t->path[--t->n_path];
-  if (t->n_path > 0) {
-    uint32_t above = t->path[t->n_path - 1];
-    t->low[above] = t->low[location] < t->low[above] ? t->low[location] : t->low[above];
-  }
-  if (t->low[location] != t->order[location])
-    return;
-  uint32_t member;
-  do {
-    member = t->stack[--t->n_stack];
-    t->control->group[member] = t->control->n_groups;
-  } while (member != location);
-  t->control->n_groups++;
-}
-
-static void find_groups(struct tarjan *t) {
-  struct control *c = t->control;
-  enter(t, c->process->initial);
-  while (t->n_path > 0) {
-    uint32_t at = t->path[t->n_path - 1];
-    if (t->next[at] == c->first[at + 1]) {
-      leave(t);
-      continue;
-    }
-    uint32_t to = c->edge[t->next[at]++]->to;
-    if (t->order[to] == 0)
-      enter(t, to);
-    else if (c->group[to] == CONTROL_NONE && t->order[to] < t->low[at])
-      t->low[at] = t->order[to];
-  }
-}
-
 static void groups(const struct ir_model *m, struct control *c) {
-  uint32_t n = c->process->n_locations;
-  struct tarjan t = {.control = c};
-  uint32_t **const list[] = {&t.order, &t.low, &t.stack, &t.next, &t.path};
-  for (size_t i = 0; i < sizeof list / sizeof *list; i++)
-    *list[i] = ARENA_ARRAY(m->arena, n, uint32_t);
-  c->group = ARENA_ARRAY(m->arena, n, uint32_t);
-  for (uint32_t i = 0; i < n; i++)
-    c->group[i] = CONTROL_NONE;
-  find_groups(&t);
+  const struct ir_process *p = c->process;
+  uint32_t *to = ARENA_ARRAY(m->arena, p->n_edges, uint32_t);
+  for (uint32_t i = 0; i < p->n_edges; i++)
+    to[i] = c->edge[i]->to;
+  c->group = ARENA_ARRAY(m->arena, p->n_locations, uint32_t);
+  c->n_groups = cut_graph(m->arena, &(struct cut_graph){p->n_locations, c->first, to},
+                          p->initial, c->group);
 }
 
 /* Edges by the component where they begin, smallest first; those that control never reaches
@@ -84,13 +30,13 @@ static const struct ir_edge **in_order(const struct ir_model *m, const struct co
   uint32_t *at = ARENA_ARRAY(m->arena, c->n_groups + (size_t)1, uint32_t);
   const struct ir_edge **sorted = ARENA_ARRAY(m->arena, p->n_edges, const struct ir_edge *);
   for (uint32_t i = 0; i < p->n_edges; i++)
-    if (c->group[p->edge[i].from] != CONTROL_NONE)
+    if (c->group[p->edge[i].from] != CUT_NONE)
       at[c->group[p->edge[i].from] + 1]++;
   for (uint32_t g = 1; g <= c->n_groups; g++)
     at[g] += at[g - 1];
   *n = at[c->n_groups];
   for (uint32_t i = 0; i < p->n_edges; i++)
-    if (c->group[p->edge[i].from] != CONTROL_NONE)
+    if (c->group[p->edge[i].from] != CUT_NONE)
       sorted[at[c->group[p->edge[i].from]]++] = &p->edge[i];
   return sorted;
 }
