@@ -32,6 +32,7 @@ struct budget {
   _Atomic uint64_t all;
   _Atomic uint64_t used[BUDGET_PURPOSES];
   _Atomic uint64_t fail; /* requests until failure begins, that one counted; 0: never */
+  bool fails_once;
 };
 
 struct budget *budget_open(uint64_t limit) {
@@ -93,11 +94,19 @@ static bool struck(struct budget *budget) {
     if (atomic_compare_exchange_weak_explicit(&budget->fail, &n, n - 1, memory_order_relaxed,
                                               memory_order_relaxed))
       return false;
+  if (n == 1 && budget->fails_once)
+    atomic_store_explicit(&budget->fail, 0, memory_order_relaxed);
   return n == 1;
 }
 
 void budget_fail_after(struct budget *budget, uint64_t n) {
+  budget->fails_once = false;
   atomic_store_explicit(&budget->fail, n, memory_order_relaxed);
+}
+
+bool budget_fail_once(struct budget *budget, uint64_t n) {
+  budget->fails_once = true;
+  return atomic_exchange_explicit(&budget->fail, n, memory_order_relaxed) != 0;
 }
 
 bool budget_claim(struct budget *budget, enum budget_purpose purpose, uint64_t bytes) {

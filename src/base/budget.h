@@ -75,4 +75,8 @@ void budget_return(struct budget *, enum budget_purpose, uint64_t bytes);
 /* For tests: the n-th further request fails, and all after it; 0: none does. */
 void budget_fail_after(struct budget *, uint64_t n);
 
+/* For tests: the n-th further request fails, and no other. True if an earlier failure was still
+ * due. */
+bool budget_fail_once(struct budget *, uint64_t n);
+
 #endif

@@ -50,7 +50,7 @@ static bool check_files(struct options *o) {
     return false;
   for (uint32_t i = 0; i < sizeof written / sizeof written[0]; i++)
     for (uint32_t k = 0; k < o->n_operands && (k == 0 || o->command == COMMAND_CHECK); k++)
-      if (o->value[written[i]].given &&
+      if (o->value[written[i]].given && !options_to_stdout(o, written[i]) &&
           source_same_file(o->value[written[i]].text, options_operand(o, k)))
         return options_wrong(o, "--%s names the %s itself", options_entry(written[i])->name,
                              o->command == COMMAND_BENCH ? "suite" : "model");

@@ -146,16 +146,15 @@ static bool note_cycle(struct scc *d, uint64_t start, uint64_t goals) {
 static bool entered(void *context, const struct open *top, const struct rows *rows, uint32_t i,
                     bool *keep) {
   struct scc *d = context;
-  const struct store_kind *kind = d->worker->search->store_kind;
   (void)keep;
-  while (!grow(d))
+  while (!grow(d)) /* a migration changes the store and the refs of the rows */
     if (d->live.n + 1 >= DEAD || !worker_relieve(d->worker))
       return false;
   d->live.at[d->live.n++] = rows->ref[i];
   d->path.at[d->path.n++] = d->live.n;
   d->root[d->n_roots++] =
       (struct root){.number = d->live.n, .enter = marks_of(d, top, rows->batch.edge[i].event)};
-  kind->set_bits(d->worker->store, rows->ref[i], d->live.n);
+  d->worker->search->store_kind->set_bits(d->worker->store, rows->ref[i], d->live.n);
   return true;
 }
 

@@ -32,6 +32,7 @@ static struct {
   struct ts_action action[MANY];
   struct budget *budget;
   struct short_memory memory;
+  uint64_t fail_once;        /* this request alone is refused; reset to 0 if there are fewer */
   struct search_result want; /* of the search that does not move */
 } world;
 
@@ -127,7 +128,11 @@ static bool search(const struct search_options *options, uint64_t room, uint64_t
   const uint64_t base = budget_used_all(world.budget);
   world.memory.calls = world.memory.claimed = 0;
   budget_fail_after(world.budget, fail_after);
+  if (world.fail_once > 0)
+    budget_fail_once(world.budget, world.fail_once);
   search_run(&world.graph.ts, options, world.budget, &result);
+  if (budget_fail_once(world.budget, 0))
+    world.fail_once = 0;
   budget_fail_after(world.budget, 0);
   budget_return(world.budget, BUDGET_OTHER, world.memory.claimed);
   judge(&result);
@@ -226,6 +231,20 @@ static void test_refused_for_a_while(void **state) {
   assert_true(seen.partial > 0 && seen.moved > 0 && seen.found > 0 && seen.verified > 0);
 }
 
+/* A migration whose preparation fails is tried again, and must find its parts in order. */
+static void refuse_each_alone(const struct search_options *asked) {
+  struct search_options options = *asked;
+  options.store.move_after = EARLY / 5;
+  for (world.fail_once = 1; world.fail_once > 0; world.fail_once += world.fail_once > 0)
+    search(&options, 0, 0);
+}
+
+static void test_refused_once(void **state) {
+  (void)state;
+  each(refuse_each_alone, NODES);
+  assert_true(seen.partial > 0 && seen.moved > 0 && seen.found > 0 && seen.verified > 0);
+}
+
 static void limit_all(const struct search_options *options) {
   uint64_t room = 16 << 10;
   while (search(options, room, 0) && room < 4 << 20)
@@ -260,8 +279,8 @@ static void test_squeezed(void **state) {
 int main(int n, char **word) {
   cmocka_set_test_filter(n > 1 ? word[1] : NULL);
   const struct CMUnitTest tests[] = {
-      cmocka_unit_test(test_all_there), cmocka_unit_test(test_refused_from_then_on),
+      cmocka_unit_test(test_all_there),           cmocka_unit_test(test_refused_from_then_on),
       cmocka_unit_test(test_refused_for_a_while), cmocka_unit_test(test_limits),
-      cmocka_unit_test(test_squeezed)};
+      cmocka_unit_test(test_refused_once),        cmocka_unit_test(test_squeezed)};
   return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -72,6 +72,9 @@ static void seal(struct search_trail *trail) {
 static bool make_trail(struct search *s) {
   struct search_trail *trail = &s->result->error.trail;
   const struct search_found *found = &s->found;
+  const enum search_error_kind kind = s->result->error.kind;
+  if (kind == SEARCH_ACCEPTANCE || kind == SEARCH_NONPROGRESS)
+    return true; /* only the engine knew the lasso, and had no memory to keep it */
   bool has_event = found->number == STORE_NONE || found->event.action != TS_NONE;
   uint64_t n = s->way.path(s, found->number, NULL);
   if (!make_room(s, n + has_event - 1))

@@ -21,7 +21,7 @@ enum {
 void path_free(struct path *p) {
   array_free(p->budget, BUDGET_OPEN, p->at, p->room * sizeof *p->at);
   budget_free(p->budget, BUDGET_OPEN, p->slot, p->slots * sizeof *p->slot);
-  p->at = p->slot = NULL;
+  *p = (struct path){.budget = p->budget};
 }
 
 /* What a hash is mixed to, as far as the table needs it. There are at most as many slots. */

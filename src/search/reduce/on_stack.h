@@ -20,6 +20,7 @@ struct path {
   struct budget *budget;
 };
 
+/* Leaves an empty path that can be used again. */
 void path_free(struct path *);
 
 /* False if the budget is exhausted, or there are more than 2^31 or so. */
