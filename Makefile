@@ -81,6 +81,7 @@ promela: all
 	@tests/promela/differences.py --cairn build/cairn
 	@tests/promela/automata.py --dump build/tests/promela/promela_dump
 	@tests/promela/random_spin.py --cairn build/cairn --count 10000
+	@tests/promela/random_verdicts.py --cairn build/cairn --count 20000
 
 nets: all
 	@tests/pnml/counts.py --cairn build/cairn --most 2000000 --stores full,tree,comback,comback:numbers+cache=100+shorten
@@ -118,6 +119,7 @@ ltl: all
 
 budget: all
 	@tests/budget/run.py --cairn build/cairn
+	@tests/budget/cycles.py --cairn build/cairn
 
 estimates: all
 	@bench/estimates.py --cairn build/cairn --show

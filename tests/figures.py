@@ -122,7 +122,9 @@ def state_complaints(a):
     new = stored_ever + s["matched"] - a["events"]
     if complete and new < 1:
         yield "%d stored and %d matched by %d events" % (stored_ever, s["matched"], a["events"])
-    if a["deadlocks"] > s["visited"]:
+    if a["claims"] and (a["deadlocks"] is None) != all(c["name"] is not None for c in a["claims"]):
+        yield "deadlocks are counted by a safety search, and only by that"
+    if not a["claims"] and (a["deadlocks"] or 0) > s["visited"]:
         yield "%d deadlocks in %d visited states" % (a["deadlocks"], s["visited"])
     if a["depth"] >= max(stored_ever, 1):
         yield "depth %d, but %d states" % (a["depth"], stored_ever)

@@ -27,6 +27,7 @@ subdir('backward')
 subdir('effects')
 subdir('checkpoint')
 subdir('compat')
+subdir('faults')
 subdir('docs')
 
 root = meson.project_source_root()

@@ -169,8 +169,8 @@ bool sink_create(struct sink *sink, const char *path, uint32_t format) {
   return !sink->failed;
 }
 
-bool sink_read(struct sink *sink, const char *path, uint32_t format) {
-  struct header header;
+bool sink_read(struct sink *sink, const char *path, uint32_t oldest, uint32_t *format) {
+  struct header header = {0};
   begin(sink, path, READS);
   sink->file = open(path, O_RDONLY | O_CLOEXEC);
   if (sink->file < 0) {
@@ -184,9 +184,10 @@ bool sink_read(struct sink *sink, const char *path, uint32_t format) {
     fail_damaged(sink);
   else if (header.order != SINK_ORDER)
     fail(sink, "%.300s was written on a machine of another byte order", path);
-  else if (header.format != format)
+  else if (header.format < oldest || header.format > *format)
     fail(sink, "%.300s was written by %s version of this program", path,
-         header.format < format ? "an older" : "a newer");
+         header.format < oldest ? "an older" : "a newer");
+  *format = header.format;
   return !sink->failed;
 }
 

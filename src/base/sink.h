@@ -27,7 +27,8 @@ void sink_close(struct sink *);
 /* Begins a new file, or opens one for reading; `path` must stay until the sink is done with
  * it. False: sink_why(). */
 bool sink_create(struct sink *, const char *path, uint32_t format);
-bool sink_read(struct sink *, const char *path, uint32_t format);
+/* Accepts the formats from `oldest` to *format, and sets *format to that of the file. */
+bool sink_read(struct sink *, const char *path, uint32_t oldest, uint32_t *format);
 
 /* Of a file being written: all that was put is on the disk under its name. Of one being read:
  * all was taken, and the file ends here. False if anything failed since it was begun; then a

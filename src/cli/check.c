@@ -121,6 +121,10 @@ static bool load(struct check *c) {
       why = methods_read(&c->methods, c->o, l, &c->search);
     if (why != NULL)
       return refuse(c, why);
+    if (c->checkpoint.resume != NULL) {
+      l->merging = (enum ts_merging)c->checkpoint.stage.merging;
+      l->reductions &= c->checkpoint.stage.merges ? ~0u : ~(unsigned)IR_MERGE;
+    }
     c->now.outcome.strategy = c->methods.strategy_text;
     c->now.outcome.reduce = c->methods.reduce_text;
     fine = loaded_parse(l, c->invariant, c->n_invariants) && check_read_queries(c);
@@ -162,14 +166,14 @@ static bool show_progress(void *context, const struct search_figures *figures) {
   return !clock_stop_requested();
 }
 
-static bool prepare(struct check *c) {
+static bool prepare(struct check *c, const struct check_task *task) {
   const struct option_value *v = c->o->value;
   again_prepare(c); /* before the search, as there may be no memory afterwards */
   uint64_t property = v[OPTION_PROPERTY].number;
   struct search_options *search = &c->search;
   search->deadlock_is_error =
-      (property & OPTIONS_DEADLOCK) != 0 ||
-      (c->now.ts->shape->deadlock_is_error && !v[OPTION_NO_DEADLOCK].given);
+      (property & OPTIONS_DEADLOCK) != 0 || (c->now.ts->shape->deadlock_is_error &&
+                                             !v[OPTION_NO_DEADLOCK].given && !task->is_implied);
   c->now.outcome.ends_are_errors = search->deadlock_is_error;
   search->keep_going = v[OPTION_KEEP_GOING].given;
   search->parents = !v[OPTION_NO_PARENTS].given;
@@ -274,8 +278,6 @@ static bool compile_again(struct check *c) {
     c->now.outcome.verdict = c->loaded.status == 3 ? OUTCOME_INCONCLUSIVE : OUTCOME_REJECTED;
     return false;
   }
-  c->search.checkpoint.resume = NULL;
-  c->checkpoint.resume = NULL;
   return true;
 }
 
@@ -305,6 +307,7 @@ static void note_run(struct check *c) {
   }
   bool by_cc = c->native.swapped || c->o->value[OPTION_COMPILER].number == OPTIONS_CC;
   c->now.outcome.compiler = c->loaded.native == NULL ? NULL : by_cc ? "cc" : "tcc";
+  c->now.outcome.reason = claims_doubt(c);
   check_judge_facts(c);
   check_answer_queries(c);
   if (c->queries.n == 0)
@@ -312,6 +315,34 @@ static void note_run(struct check *c) {
   else /* once all searches have been made */
     c->now.outcome.verdict =
         c->now.outcome.reason == NULL ? OUTCOME_VERIFIED : OUTCOME_INCONCLUSIVE;
+}
+
+/* True if a finished search has met something that its merging does not preserve. A failing
+ * step hides the state before it, which matters only if the search goes on after errors. */
+static bool merging_may_have_lost(const struct check *c) {
+  const struct search_result *r = &c->now.result;
+  const struct ir_model *model = c->loaded.model;
+  if (model == NULL || model->n_merged == 0 || r->limit != SEARCH_NO_LIMIT ||
+      (r->error.kind != SEARCH_NO_ERROR && !c->search.keep_going))
+    return false;
+  if (r->has_failed_event)
+    return true;
+  return c->loaded.merging == TS_MERGE_LEGACY &&
+         (memchr(r->endless, 1, r->n_statements) != NULL ||
+          (c->search.fairness != SEARCH_UNFAIR && model->merges_unfairly));
+}
+
+/* True if the search has to be repeated without merging, which is then switched off. */
+static bool gives_up_merging(struct check *c) {
+  if (!merging_may_have_lost(c))
+    return false;
+  if (!check_given(c, OPTION_QUIET))
+    fprintf(c->o->messages, "note: searching again without statement merging: %s\n",
+            c->now.result.has_failed_event
+                ? "a failing step may have hidden the state before it"
+                : "the version that wrote the checkpoint merged too much in this model");
+  c->loaded.reductions &= ~(unsigned)IR_MERGE;
+  return true;
 }
 
 /* One task, from its product to its answer. False after an error; *again: there is no answer
@@ -326,12 +357,18 @@ static bool search_task(struct check *c, struct check_task *task, double began, 
     why = resume_compare(c);
   if (why != NULL)
     return refuse(c, why);
-  if (!check_wrap(c) || !prepare(c))
+  if (!check_wrap(c) || !prepare(c, task))
     return false;
   const double left = began + c->search.limit.seconds - clock_now();
   if (c->search.limit.seconds > 0)
     c->search.limit.seconds = left > 0.001 ? left : 0.001;
-  *again = !search_all(c);
+  c->checkpoint.stage = (struct checkpoint_stage){
+      .merges = (c->loaded.reductions & IR_MERGE) != 0,
+      .merging = c->loaded.merging,
+      .claim_states = task->is_implied ? c->task[0].answer.stored : 0,
+      .claim_events = task->is_implied ? c->task[0].answer.events : 0};
+  *again = !search_all(c) || gives_up_merging(c);
+  c->search.checkpoint.resume = NULL;
   if (*again)
     return true;
   if (c->now.result.limit == SEARCH_UNREADABLE) {
@@ -363,18 +400,61 @@ static bool matters_more(enum outcome_verdict a, enum outcome_verdict b) {
   return weight[a] > weight[b];
 }
 
+/* The implied safety search cannot change a violation, and runs after one only if the user
+ * asked for more. Its checkpoints imply that the claim was verified. */
+static bool is_spared(const struct check *c, const struct check_task *task,
+                      const struct check_now *shown) {
+  const bool violated = shown->outcome.verdict == OUTCOME_VIOLATED;
+  if (!task->is_implied)
+    return false;
+  if (c->checkpoint.write != NULL)
+    return shown->outcome.verdict != OUTCOME_VERIFIED;
+  if (c->n_invariants > 0 || c->loaded.checked != 0)
+    return false;
+  return shown->result.limit != SEARCH_NO_LIMIT || (violated && !c->search.keep_going);
+}
+
+/* The checkpoint is one of the implied safety search: the claim before it was verified. */
+static bool restore_claim(struct check *c) {
+  struct check_task *task = &c->task[0];
+  const char *why =
+      c->n_tasks == 2 ? claims_begin(c, task) : "the checkpoint was written for another model";
+  if (why == NULL)
+    why = resume_compare(c);
+  if (why != NULL)
+    return refuse(c, why);
+  c->now.result =
+      (struct search_result){.guarantee = SEARCH_EXACT,
+                             .error.trail.initial = TS_NONE,
+                             .figures = {.stored = c->checkpoint.stage.claim_states,
+                                         .events = c->checkpoint.stage.claim_events}};
+  c->now.outcome.result = &c->now.result;
+  c->now.outcome.verdict = OUTCOME_VERIFIED;
+  claims_end(c, task);
+  check_unwrap(c);
+  return true;
+}
+
 /* All tasks; the one that matters most is what is shown. *again: the model has to be compiled
  * again, and nothing is known. */
 static bool search_tasks(struct check *c, double began, bool *again) {
   struct check_now shown = {0};
   bool fine = true;
   *again = false;
-  for (uint32_t i = 0; i < c->n_tasks && fine && !*again; i++) {
+  const uint32_t first =
+      c->search.checkpoint.resume != NULL && c->checkpoint.stage.claim_states > 0;
+  if (first > 0 && !restore_claim(c))
+    return false;
+  for (uint32_t i = first; i < c->n_tasks && fine && !*again; i++) {
+    if (i > first && is_spared(c, &c->task[i], &shown)) {
+      c->n_tasks = i;
+      break;
+    }
     fine = search_task(c, &c->task[i], began, again);
     const struct check_now now = take_off(c);
-    const bool better =
-        i == 0 || !fine || *again || matters_more(now.outcome.verdict, shown.outcome.verdict);
-    if (i > 0) {
+    const bool better = i == first || !fine || *again ||
+                        matters_more(now.outcome.verdict, shown.outcome.verdict);
+    if (i > first) {
       c->now = better ? shown : now;
       drop(c);
     }

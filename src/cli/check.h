@@ -20,7 +20,8 @@
 
 /* One search: the properties of states, or a claim beside the model. */
 struct check_task {
-  uint32_t claim; /* of the shape; TS_NONE: none */
+  uint32_t claim;  /* of the shape; TS_NONE: none */
+  bool is_implied; /* the safety search behind a formula or an invariant; the last task */
   struct outcome_claim answer;
 };
 
@@ -103,6 +104,8 @@ void check_answer_queries(struct check *);
  * go to the outcome. NULL, or a sentence about what is wrong. */
 const char *claims_choose(struct check *);
 const char *claims_begin(struct check *, const struct check_task *);
+/* Why a search that found no error says nothing about its claim, or NULL. */
+const char *claims_doubt(struct check *);
 void claims_end(struct check *, struct check_task *);
 void claims_tell(struct check *);
 

@@ -21,7 +21,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { FORMAT = 14, EVERY = 600 /* seconds */, MOST_TEXT = 1 << 24 };
+enum { OLDEST = 14, FORMAT = 15, EVERY = 600 /* seconds */, MOST_TEXT = 1 << 24 };
 
 /* Of the whole text: a file may hold only its beginning. */
 static uint64_t text_hash(const char *text) {
@@ -39,6 +39,7 @@ static void put_head(const struct checkpoint *c, struct sink *sink) {
   size_t n = strnlen(c->options, MOST_TEXT);
   sink_section(sink, "checkpoint");
   sink_put_number(sink, c->shape->places);
+  sink_put(sink, &c->stage, sizeof c->stage);
   sink_put_number(sink, n);
   sink_put(sink, c->options, n);
   sink_put_number(sink, text_hash(c->options));
@@ -58,10 +59,13 @@ const char *checkpoint_mismatch(const struct checkpoint *c, struct arena *arena,
 }
 
 /* The part that can be read before the model. */
-static const char *take_head(struct checkpoint *c, struct loaded *l) {
+static const char *take_head(struct checkpoint *c, struct loaded *l, uint32_t format) {
   struct sink *sink = c->sink;
   sink_section(sink, "checkpoint");
   l->places = (uint32_t)sink_take_count(sink, UINT32_MAX);
+  c->stage = (struct checkpoint_stage){.merges = true, .merging = TS_MERGE_LEGACY};
+  if (format > OLDEST)
+    sink_take(sink, &c->stage, sizeof c->stage);
   const uint64_t n = sink_take_count(sink, MOST_TEXT);
   char *found = arena_alloc(l->arena, n + 1);
   sink_take(sink, found, n);
@@ -201,13 +205,16 @@ const char *checkpoint_open(struct checkpoint *c, const struct options *o, struc
   if (why != NULL || c->resume == NULL)
     return why;
   options->resume = c->sink;
-  return sink_read(c->sink, c->resume, FORMAT) ? take_head(c, l) : sink_why(c->sink);
+  uint32_t format = FORMAT;
+  return sink_read(c->sink, c->resume, OLDEST, &format) ? take_head(c, l, format)
+                                                        : sink_why(c->sink);
 }
 
 const char *checkpoint_begin(struct checkpoint *c, const struct ts_shape *shape) {
   c->shape = shape;
-  if (c->resume == NULL)
+  if (c->resume == NULL || c->is_resumed)
     return NULL;
+  c->is_resumed = true;
   sink_same(c->sink, shape->model_hash, "was written for another model");
   sink_same(c->sink, ts_stride(shape), "was written for another layout of the model");
   sink_same(c->sink, shape->n_actions, "was written for another layout of the model");

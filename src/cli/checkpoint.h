@@ -13,8 +13,16 @@
 #include "base/sink.h"
 #include "search/search.h"
 
+/* How far the command had come when the saved search began. Not in format 14. */
+struct checkpoint_stage {
+  uint64_t merges, merging; /* whether statements are still merged; enum ts_merging */
+  uint64_t claim_states, claim_events; /* of a claim that was verified before; 0: none was */
+};
+
 struct checkpoint {
+  struct checkpoint_stage stage;
   const char *write, *resume;  /* paths, or NULL */
+  bool is_resumed;             /* later searches of the command start afresh */
   const char *options;         /* as a text */
   const struct options *typed; /* the command line */
   const struct options *asked; /* the same, completed from the file; NULL: nothing to compare */

@@ -3,6 +3,9 @@
  * Without --claim and --property a model is asked everything that it says of itself: the
  * properties of its states, then each of its claims. Each is a task of its own, with a search
  * of its own; the first error is the one that is shown.
+ *
+ * A claim stops following runs that cannot violate it, so its search may miss safety errors.
+ * With --ltl or --invariant a safety search is therefore implied.
  */
 #include "cli/check.h"
 #include "cli/claim_names.h"
@@ -37,8 +40,7 @@ static bool is_chosen(const struct options *o, const struct claim *claim) {
   return !o->value[OPTION_PROPERTY].given || (runs & OPTIONS_ACCEPTANCE) != 0;
 }
 
-/* Properties of states are part of every search, so that one for them alone is only made where
- * nothing else is in question. */
+/* True if the command asks for the safety search, by name or by default. */
 static bool asks_of_states(const struct check *c, uint32_t n_claims) {
   const struct options *o = c->o;
   const uint64_t property = o->value[OPTION_PROPERTY].number;
@@ -186,6 +188,36 @@ static void warn_counted(const struct check *c) {
   }
 }
 
+/* True if the search, with the methods chosen for it, meets every safety error. Partial order
+ * reduction of a product preserves only what the claim accepts. */
+static bool covers(const struct check *c, const struct claim *claim) {
+  return claim == NULL ||
+         (claim_follows_all(form_of(c, claim)) && c->search.reduce.kind == NULL);
+}
+
+/* True if the model has an assertion or a step that may fail. */
+static bool may_be_unsafe(const struct loaded *l) {
+  const struct ts_shape *shape = l->ts->shape;
+  for (uint32_t i = 0; i < shape->n_faults && loaded_net(l) == NULL; i++)
+    if (!shape->fault[i].is_limit && i + 1 != shape->no_place)
+      return true;
+  return shape->n_properties > 0;
+}
+
+/* True if the tasks so far, all for claims, need a safety search behind them. */
+static bool implies_safety(struct check *c) {
+  if (c->loaded.checked != 0) /* these facts are tested on the system alone */
+    return true;
+  if (c->n_invariants == 0 && !(check_given(c, OPTION_LTL) && may_be_unsafe(&c->loaded)))
+    return false;
+  for (uint32_t i = 0; i < c->n_tasks && c->n_invariants == 0; i++) {
+    choose_methods(c, &c->task[i]);
+    if (covers(c, claim_of(c, &c->task[i])))
+      return false;
+  }
+  return true;
+}
+
 const char *claims_choose(struct check *c) {
   const struct ts_shape *shape = c->loaded.ts->shape;
   struct check_task *task =
@@ -219,6 +251,8 @@ const char *claims_choose(struct check *c) {
     why = refusal(c);
   if (why == NULL)
     warn_counted(c);
+  if (why == NULL && !states && implies_safety(c))
+    task[c->n_tasks++] = (struct check_task){.claim = TS_NONE, .is_implied = true};
   return why;
 }
 
@@ -231,12 +265,32 @@ const char *claims_begin(struct check *c, const struct check_task *task) {
   c->now.base = c->loaded.ts;
   c->now.product = NULL;
   choose_methods(c, task);
+  c->now.outcome.is_partial = !covers(c, claim);
   if (claim == NULL)
     return NULL;
   c->now.product = ts_product_open(c->loaded.ts, form_of(c, claim), c->loaded.budget, &why);
   if (c->now.product != NULL)
     c->now.base = c->now.product;
   return c->now.product != NULL ? NULL : why;
+}
+
+/* A run that stays in an atomic sequence is no path of the product. The claim sees nothing new
+ * on it, so only one that needs infinite runs, or counts steps, could be violated there. */
+const char *claims_doubt(struct check *c) {
+  const struct claim *claim = c->now.base->shape->product_of;
+  const struct search_result *r = &c->now.result;
+  if (claim == NULL || (claim->stutters && !claim->has_cycles) || r->verdict != SEARCH_VERIFIED)
+    return NULL;
+  for (uint32_t i = 0; i < r->n_statements; i++) {
+    const struct ts_place *place = &ts_notes(c->loaded.ts->shape)->statement[i].place;
+    if (r->endless[i])
+      return arena_printf(c->loaded.arena,
+                          "a run can stay in an atomic sequence forever (%s:%u), and %s was "
+                          "not checked on such runs: bound the loop or move it out of 'atomic'",
+                          place->file != NULL ? place->file : c->loaded.path, place->line,
+                          claim->what);
+  }
+  return NULL;
 }
 
 /* Whether the error is one of the system, with or without the claim beside it. The faults and
@@ -274,6 +328,9 @@ void claims_end(struct check *c, struct check_task *task) {
       .sentence = text == NULL ? "" : arena_text(c->loaded.arena, text, strlen(text)),
       .verdict = undecided ? OUTCOME_INCONCLUSIVE : c->now.outcome.verdict,
       .is_undecided = undecided,
+      .covers = !c->now.outcome.is_partial,
+      .is_implied = task->is_implied,
+      .deadlocks = r->figures.deadlocks,
       .guarantee = r->guarantee,
       .error = r->error.kind,
       .has_trail = r->error.trail.initial != TS_NONE,

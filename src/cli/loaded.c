@@ -420,6 +420,7 @@ bool loaded_compile(struct loaded *l, const struct options *o, bool report_trunc
   l->model->wants_backward = l->how.backward;
   l->model->wants_lists = l->how.lists;
   l->model->reductions = l->reductions;
+  l->model->merging = l->merging;
   l->model->checked = l->checked;
   l->native = native_open(l->model, &options, l->budget, &failure);
   if (l->native == NULL)

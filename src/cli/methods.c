@@ -284,6 +284,7 @@ static const char *judge(struct methods *m, const struct options *o, struct load
   l->how.lists = lists_often(o, search);
   const unsigned pilot = m->pilot.stage == PILOT_NONE ? 0u : RULES_PILOT;
   m->judged = (struct rules_case){search, asked(o) | merged | both | pilot, memory, NULL};
+  l->merging = search->fairness == SEARCH_UNFAIR ? TS_MERGE_USUAL : TS_MERGE_FAIR;
   l->names_reductions = l->reductions != 0;
   l->names_choosing = l->wants_control && !search->reduce.automatic;
   if (search->reduce.automatic)

@@ -134,10 +134,11 @@ static void print_only(const struct sim *s, struct ts_event event) {
 /* A fault on the way: the steps show it, if they are shown. */
 static void note_fault(struct sim *s, const struct ts_edge *edge) {
   const struct ts_shape *shape = s->ts->shape;
-  const char *kind = edge->kind == TS_ASSERTION ? "assertion" : "model error";
   if (edge->kind == TS_FINE || edge->fault >= shape->n_faults)
     return;
   const struct ts_fault *fault = &shape->fault[edge->fault];
+  const char *kind =
+      edge->kind == TS_ASSERTION || fault->is_assertion ? "assertion" : "model error";
   char text[SIM_TEXT];
   if (fault->place.file != NULL)
     snprintf(text, sizeof text, "%s: %s (%s:%u)", kind, fault->message, fault->place.file,

@@ -63,6 +63,7 @@ static void write_trail(struct check *c) {
       .invariant = c->invariant,
       .places = c->now.ts->shape->places,
       .merges = (c->loaded.reductions & IR_MERGE) != 0,
+      .merging = c->loaded.merging,
       .error = c->now.result.error};
   struct outfile out;
   again_choose(c, &trail);

@@ -147,6 +147,7 @@ static bool load_model(struct show *s) {
   /* Formats 1 and 2 number the actions of a layout with all process slots. */
   l->places = s->file.format < 3 && s->file.places == 0 ? IR_MAX_LIVE : s->file.places;
   l->reductions = s->file.merges ? IR_MERGE : 0;
+  l->merging = s->file.merging;
   return loaded_compile(l, s->o, false);
 }
 

@@ -48,6 +48,12 @@ static uint64_t judge_reductions(struct check *c) {
     fprintf(c->o->messages, "note: %llu facts about states hold\n",
             (unsigned long long)ts_facts_tested(c->now.facts));
   }
+  const struct ts_fault *failure = ts_facts_failure(c->now.facts);
+  if (failure != NULL && failure->place.file != NULL)
+    fprintf(c->o->messages,
+            "note: a step that would be merged fails (%s:%u); with --keep-going, a merged "
+            "search is then repeated without merging\n",
+            failure->place.file, failure->place.line);
   return ts_facts_untested(c->now.facts);
 }
 

@@ -323,9 +323,11 @@ struct ir_model {
   bool wants_backward, wants_lists; /* ir_undo() is; lists are to be compiled, too */
   const struct observed *assumed;   /* by ir_undo(), of this layout (assume.c); or NULL */
   unsigned reductions;              /* enum ir_reduction: those that are wanted */
-  unsigned checked;   /* the same: those that are not made, but that their facts be tested */
-  uint32_t n_merged;  /* edges that the next one was joined to */
-  uint32_t n_cleared; /* effects that set dead variables to zero */
+  unsigned checked; /* the same: those that are not made, but that their facts be tested */
+  enum ts_merging merging;
+  bool merges_unfairly; /* something was merged that TS_MERGE_FAIR would not merge */
+  uint32_t n_merged;    /* edges that the next one was joined to */
+  uint32_t n_cleared;   /* effects that set dead variables to zero */
   uint32_t n_active;
   struct ir_process **active; /* the initial processes by number */
   uint32_t places; /* how many processes ir_layout() is to make room for; 0: it decides */

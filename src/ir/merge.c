@@ -12,9 +12,11 @@
  * Where none of the steps is enabled, the state is stored after all; it may be a deadlock.
  *
  * That an event of another process is put off permanently is ruled out by a location that is
- * not quiet on each cycle of control. Why all this is sound: docs/merging.md.
+ * not quiet on each cycle of control, and by never merging a sequence that may loop. Under
+ * fairness a merged step must also leave unchanged which other processes are enabled. The
+ * soundness argument, and what happens when a merged step fails: docs/methods/merging.md.
  */
-#include "ir/ir.h"
+#include "ir/atomic.h"
 
 #include "ts/control.h"
 #include "ts/facts.h"
@@ -32,6 +34,7 @@ struct merge {
   uint32_t *user;    /* by item: the one process that touches it + 1, or NOBODY, or MANY, */
   uint16_t *ways;    /* in which ways anybody does, */
   uint16_t *watched; /* and those of properties and claims */
+  bool has_timeout;
 };
 
 /* ---- what nobody else can notice ------------------------------------------------------- */
@@ -62,6 +65,8 @@ static void find_users(struct merge *m) {
       m->ways[item] |= c->touch[i].ways;
       m->user[item] = m->user[item] == NOBODY || m->user[item] == process ? process : MANY;
     }
+  for (uint32_t s = 0; s < c->n_steps; s++)
+    m->has_timeout |= (c->step[s].flags & TS_STEP_WAITS) != 0;
   for (uint32_t i = 0; i < c->n_watched; i++)
     m->watched[c->watched[i].item] |= c->watched[i].ways;
 }
@@ -81,7 +86,8 @@ static bool is_noticed(const struct merge *m, const struct ts_touch *t) {
 static bool is_quiet_there(const struct merge *m, uint32_t location) {
   const struct ts_control *c = m->control;
   for (uint32_t s = c->first_step[location]; s < c->first_step[location + 1]; s++) {
-    if (c->step[s].flags != 0 || c->starts.start[s] != c->starts.start[s + 1])
+    if ((c->step[s].flags & ~(unsigned)TS_STEP_MAY_WAIT) != 0 ||
+        c->starts.start[s] != c->starts.start[s + 1])
       return false;
     for (uint32_t i = c->first_touch[s]; i < c->first_touch[s + 1]; i++)
       if (is_noticed(m, &c->touch[i]))
@@ -160,11 +166,6 @@ static void cut_cycles(struct graph *g, struct arena *arena) {
       visit(g, reached[i], true);
 }
 
-/* Control is kept after the edge in any case. */
-static bool is_held(const struct ir_process *p, const struct ir_edge *e) {
-  return (e->flags & IR_KEEPS) != 0 || (p->location[e->to].flags & IR_IN_DSTEP) != 0;
-}
-
 /* Whether control, kept, gets from one location to another. */
 static bool leads_to(struct graph *g, uint32_t from, uint32_t to) {
   uint32_t n = 0;
@@ -174,7 +175,7 @@ static bool leads_to(struct graph *g, uint32_t from, uint32_t to) {
     uint32_t at = g->stack[--n];
     for (uint32_t k = g->first[at]; k < g->first[at + 1]; k++)
       if (g->color[g->edge[k]->to] == NEW &&
-          (g->quiet[g->edge[k]->to] || is_held(g->process, g->edge[k])))
+          (g->quiet[g->edge[k]->to] || atomic_continues(g->process, g->edge[k])))
         enter(g, &n, g->edge[k]->to);
   }
   return g->color[to] != NEW;
@@ -186,12 +187,12 @@ static void cut_sequences(struct graph *g) {
   const struct ir_process *p = g->process;
   bool any = false, again = true;
   for (uint32_t k = 0; k < p->n_edges; k++)
-    any |= is_held(p, &p->edge[k]);
+    any |= atomic_continues(p, &p->edge[k]);
   while (any && again) {
     again = false;
     for (uint32_t k = 0; k < p->n_edges; k++) {
       const struct ir_edge *e = &p->edge[k];
-      if (g->quiet[e->to] && !is_held(p, e) && leads_to(g, e->to, e->from)) {
+      if (g->quiet[e->to] && !atomic_continues(p, e) && leads_to(g, e->to, e->from)) {
         g->quiet[e->to] = false;
         again = true;
       }
@@ -232,6 +233,25 @@ static void find_quiet(const struct merge *m, struct graph *g) {
     }
 }
 
+/* Removes from the quiet locations those that the model's merging rule excludes. A pending
+ * quiet step holds off every timeout, and every rendezvous with the location that it leads to.
+ * Returns true if a location remains that fairness would exclude. */
+static bool apply_rule(const struct merge *m, struct graph *g) {
+  const enum ts_merging rule = m->model->merging;
+  const bool *loops = atomic_may_loop(m->model, g->process);
+  const bool *approaches = atomic_may_approach(m->model, g->process);
+  bool unfair = false;
+  for (uint32_t l = 0; l < g->process->n_locations; l++) {
+    const bool enables = m->has_timeout || approaches[l];
+    if (loops[l] && rule != TS_MERGE_LEGACY)
+      g->quiet[l] = false;
+    if (enables && rule == TS_MERGE_FAIR)
+      g->quiet[l] = false;
+    unfair |= enables && g->quiet[l];
+  }
+  return unfair;
+}
+
 /* ---- edges --------------------------------------------------------------------------- */
 
 /* A handshake takes control away from its sender, whatever the flags say. */
@@ -248,11 +268,12 @@ static bool is_merged(const struct ir_model *m, const struct graph *g,
   return g->quiet[e->to] && (e->flags & (IR_KEEPS | IR_ENDS)) == 0 && !gives_control(m, e);
 }
 
-static uint32_t merge_process(const struct merge *m, struct ir_process *p) {
+static uint32_t merge_process(const struct merge *m, struct ir_process *p, bool *unfair) {
   struct graph g;
   uint32_t n = 0;
   open_graph(&g, m->model, p);
   find_quiet(m, &g);
+  *unfair |= apply_rule(m, &g);
   cut_cycles(&g, m->model->arena);
   cut_sequences(&g);
   bound_ways(&g);
@@ -289,7 +310,7 @@ bool ir_merge(struct ir_model *model, const struct ir_actions *actions,
   if (!open_merge(&m, model, actions, shape))
     return false;
   for (uint32_t i = 0; i < model->n_processes; i++)
-    model->n_merged += merge_process(&m, model->process[i]);
+    model->n_merged += merge_process(&m, model->process[i], &model->merges_unfairly);
   return model->n_merged > 0;
 }
 
@@ -325,6 +346,7 @@ void ir_merge_facts(struct ir_model *model, const struct ir_actions *actions,
   if (shape->facts != NULL)
     *facts = *shape->facts;
   shape->facts = facts;
+  facts->fair = model->merging == TS_MERGE_FAIR;
   if (!open_merge(&m, model, actions, shape))
     return;
   struct ts_quiet *quiet = ARENA_ARRAY(model->arena, m.control->n_locations, struct ts_quiet);
@@ -334,6 +356,7 @@ void ir_merge_facts(struct ir_model *model, const struct ir_actions *actions,
       struct graph g;
       open_graph(&g, model, seat->process);
       find_quiet(&m, &g);
+      apply_rule(&m, &g);
       facts->n_quiet += quiet_of_seat(model, i, seat, &g, quiet + facts->n_quiet);
     }
   facts->quiet = quiet;

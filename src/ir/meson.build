@@ -4,6 +4,7 @@ ir_lib = static_library('ir', files(
   'apart.c',
   'asked.c',
   'assume.c',
+  'atomic.c',
   'birth.c',
   'bounds.c',
   'bounds_ask.c',

@@ -12,6 +12,7 @@
  * A step whose guard begins with `timeout` is enabled only where nothing else is. Read
  * docs/por.md for what is made of this.
  */
+#include "ir/atomic.h"
 #include "ir/guards.h"
 #include "ir/plain.h"
 #include "ir/touch.h"
@@ -41,6 +42,7 @@ struct steps {
   const struct ir_edge ***edge; /* by template: its edges by location, */
   const uint32_t **begin;       /* and where each location's begin */
   bool *runs;                   /* by template: it runs something */
+  const bool **endless;         /* by template and location: a step from there may never end */
   uint32_t *seen, *open, stamp; /* for walking, by location */
   struct touch seat;            /* of instances */
 };
@@ -194,11 +196,6 @@ static bool is_tried_late(const struct steps *s, const struct ir_edge *e) {
                                begin[e->from + 1] - begin[e->from]);
 }
 
-/* Whether control may be kept after an edge by the process itself. */
-static bool keeps(const struct ir_process *p, const struct ir_edge *e) {
-  return (e->flags & IR_KEEPS) || (p->location[e->to].flags & IR_IN_DSTEP);
-}
-
 /* The process may be left waiting here. */
 static void touch_arrival(struct steps *s, uint32_t location) {
   const struct ir_process *p = s->seat.seat->process;
@@ -230,7 +227,7 @@ static uint32_t walk_sequence(struct steps *s, uint32_t location) {
   for (uint32_t k = 0; k < n; k++)
     for (uint32_t i = begin[s->open[k]]; i < begin[s->open[k] + 1]; i++) {
       const struct ir_edge *e = s->edge[p->index][i];
-      if (!keeps(p, e) || s->seen[e->to] == s->stamp)
+      if (!atomic_continues(p, e) || s->seen[e->to] == s->stamp)
         continue;
       s->seen[e->to] = s->stamp;
       s->open[n++] = e->to;
@@ -265,7 +262,7 @@ static void count_uses(struct steps *s, const struct ir_edge *first, uint32_t n)
 
 /* Whether the sequence may come to an edge of it again after it. The places are walked anew. */
 static bool comes_again(struct steps *s, const struct ir_edge *e) {
-  if (!keeps(s->seat.seat->process, e))
+  if (!atomic_continues(s->seat.seat->process, e))
     return false;
   walk_sequence(s, e->to);
   return s->seen[e->from] == s->stamp;
@@ -282,7 +279,7 @@ static bool is_chain(struct steps *s, const struct ir_edge *first, uint32_t n) {
     for (uint32_t i = begin[s->open[k]]; i < begin[s->open[k] + 1]; i++) {
       const struct ir_edge *e = s->edge[p->index][i];
       if (touch_is_rendezvous(&s->seat, e->operation) ||
-          (keeps(p, e) && (k + 1 == n || e->to != s->open[k + 1])))
+          (atomic_continues(p, e) && (k + 1 == n || e->to != s->open[k + 1])))
         return false;
     }
   return true;
@@ -336,10 +333,13 @@ static void touch_step(struct steps *s, const struct ir_edge *e) {
   touch_edge(&s->seat, &done);
   touch_move(s, e->from, e->to);
   m->early = false;
-  if (keeps(p, e))
+  if (atomic_continues(p, e))
     touch_sequence(s, e);
   touch_arrival(s, e->to);
   marks_take(m);
+  /* A step that never ends has no event, so whatever it touches may enable it. */
+  for (uint32_t i = 0; s->endless[p->index][e->from] && i < m->list.n; i++)
+    m->list.at[i].guard |= m->list.at[i].ways & (uint16_t)~TS_LEAVE;
 }
 
 /* Every place where an instance of this template may begin. */
@@ -361,7 +361,7 @@ static void edge_starts(struct steps *s, const struct ir_edge *e) {
 static void seat_starts(struct steps *s, const struct ir_edge *e) {
   const struct ir_process *p = s->seat.seat->process;
   edge_starts(s, e);
-  if (!s->runs[p->index] || !keeps(p, e))
+  if (!s->runs[p->index] || !atomic_continues(p, e))
     return;
   for (uint32_t k = 0; k < p->n_edges; k++)
     if (s->seen[s->edge[p->index][k]->from] == s->stamp)
@@ -370,8 +370,9 @@ static void seat_starts(struct steps *s, const struct ir_edge *e) {
 
 static unsigned seat_flags(const struct steps *s, const struct ir_edge *e) {
   bool answers = touch_is_rendezvous(&s->seat, e->operation) && !e->operation->is_send;
-  return (guards_wait(e) ? TS_STEP_WAITS : 0u) | (answers ? TS_STEP_PART : 0u) |
-         (e->flags & IR_ENDS ? TS_STEP_ENDS : 0u);
+  bool asks_all = s->marks.list.at[0].guard & TS_READ; /* the item marks_all() */
+  return (asks_all ? TS_STEP_MAY_WAIT : 0u) | (guards_wait(e) ? TS_STEP_WAITS : 0u) |
+         (answers ? TS_STEP_PART : 0u) | (e->flags & IR_ENDS ? TS_STEP_ENDS : 0u);
 }
 
 static void seat_process(struct steps *s, uint32_t number, const struct ir_seat *seat) {
@@ -405,6 +406,7 @@ static void seat_process(struct steps *s, uint32_t number, const struct ir_seat 
 
 static void seat_steps(struct steps *s) {
   const struct ir_model *m = s->model;
+  s->endless = atomic_may_never_end(m);
   s->guards.touch = &s->seat;
   s->seat = (struct touch){.model = m,
                            .groups = &s->marks.groups,

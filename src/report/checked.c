@@ -4,6 +4,7 @@
  * the model has besides, with the option that asks for it. A search that ended at an error has
  * checked nothing to the end: it has looked for errors up to this one.
  */
+#include "report/json.h"
 #include "report/number.h"
 #include "report/outcome.h"
 
@@ -52,9 +53,17 @@ static bool was_searched(const struct outcome *run, const struct claim *claim) {
 /* Whether there was a search for the properties of states beside the one that is shown. */
 static bool states_were_searched(const struct outcome *run) {
   for (uint32_t i = 0; i < run->n_claims; i++)
-    if (run->claim[i].name == NULL)
+    if (run->claim[i].name == NULL && !run->claim[i].is_implied)
       return true;
   return false;
+}
+
+/* True if some search was not confined to the states that a claim follows. */
+static bool is_covered(const struct outcome *run) {
+  for (uint32_t i = 0; i < run->n_claims; i++)
+    if (run->claim[i].covers)
+      return true;
+  return run->n_claims == 0;
 }
 
 static uint32_t invariants(const struct ts_shape *shape) {
@@ -78,18 +87,22 @@ static bool ended_early(const struct outcome *run) {
 
 static void print_checked(const struct outcome *run, FILE *out) {
   struct list list = {out, ended_early(run) ? "looked for  " : "checked     ", 0};
-  counted(&list, ts_notes(run->system)->n_asserts, "assertion");
-  counted(&list, invariants(run->system), "invariant");
+  const bool safety = is_covered(run) || ended_early(run);
+  if (safety) {
+    counted(&list, ts_notes(run->system)->n_asserts, "assertion");
+    counted(&list, invariants(run->system), "invariant");
+  }
   if (run->ends_are_errors)
     item(&list, run->system->has_ends ? "invalid end states" : "deadlocks");
   else if (states_were_searched(run))
     item(&list, "properties of states");
-  if (has_trace(run->system))
+  if (safety && has_trace(run->system))
     item(&list, "the trace");
   for (uint32_t i = 0, named = 0; i < run->n_claims; i++)
     if (run->claim[i].name != NULL && named++ < CHECKED_MOST)
       item(&list, run->claim[i].what);
-  item(&list, "model errors");
+  if (safety)
+    item(&list, "model errors");
   if (ended_early(run))
     fputs("; the search ended at this error", out);
   end_list(&list);
@@ -122,7 +135,7 @@ static void add_claims(const struct outcome *run, struct list *list) {
 /* A search for a claim does not look at the ends of runs. */
 static bool skips_ends(const struct outcome *run) {
   return run->system->deadlock_is_error && !run->ends_are_errors && run->n_claims > 0 &&
-         !states_were_searched(run) && run->result->figures.deadlocks == 0;
+         !states_were_searched(run);
 }
 
 static void add_labels(const struct outcome *run, struct list *list) {
@@ -141,14 +154,22 @@ static void add_labels(const struct outcome *run, struct list *list) {
 static void print_unchecked(const struct outcome *run, FILE *out) {
   const uint64_t deadlocks = run->result->figures.deadlocks;
   struct list list = {out, "not checked ", 0};
-  if (!run->ends_are_errors && deadlocks > 0) {
+  if (!is_covered(run) && !ended_early(run)) {
+    counted(&list, ts_notes(run->system)->n_asserts, "assertion");
+    counted(&list, invariants(run->system), "invariant");
+    if (has_trace(run->system))
+      item(&list, "the trace");
+    fputs(list.n++ > 0 ? " and " : list.head, out);
+    fputs("model errors in states that no claim reaches (--property safety)", out);
+  }
+  if (!run->ends_are_errors && deadlocks > 0 && !skips_ends(run)) {
     begin_item(&list);
     fprintf(out, "%s %s%s (%s)", number_grouped(deadlocks).at,
             run->system->has_ends ? "invalid end state" : "deadlock", number_plural(deadlocks),
             run->system->has_ends ? "without --no-deadlock" : "--property deadlock");
   }
   if (skips_ends(run))
-    item(&list, "invalid end states (without --claim)");
+    item(&list, "invalid end states (--property safety)");
   add_claims(run, &list);
   add_labels(run, &list);
   for (uint32_t i = 0; i < run->system->n_unchecked; i++)
@@ -166,4 +187,20 @@ void outcome_print_checked(const struct outcome *run, FILE *out) {
     return;
   print_checked(run, out);
   print_unchecked(run, out);
+}
+
+void outcome_write_not_covered(const struct outcome *run, struct json *json) {
+  json_array(json, "not_covered", true);
+  if (!is_covered(run)) {
+    if (ts_notes(run->system)->n_asserts > 0)
+      json_string(json, NULL, "assertions");
+    if (invariants(run->system) > 0)
+      json_string(json, NULL, "invariants");
+    if (has_trace(run->system))
+      json_string(json, NULL, "trace");
+    json_string(json, NULL, "model errors");
+  }
+  if (run->n_claims > 0 && !states_were_searched(run))
+    json_string(json, NULL, "deadlocks");
+  json_close_array(json);
 }

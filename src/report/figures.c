@@ -342,7 +342,8 @@ static void print_advice(const struct outcome *run, FILE *out) {
           run->reduce == NULL ? "--reduce edge-lean, " : "");
 }
 
-static void print_states(const struct search_figures *f, bool all, FILE *out) {
+static void print_states(const struct outcome *run, bool all, FILE *out) {
+  const struct search_figures *f = &run->result->figures;
   if (all || f->forgetting.is_used)
     fprintf(out, "states      %s stored, %s visited, %s matched\n",
             number_grouped(f->stored).at, number_grouped(f->visited).at,
@@ -353,9 +354,10 @@ static void print_states(const struct search_figures *f, bool all, FILE *out) {
   if (f->events > 0 && f->seconds > (all ? 0 : FIGURES_LONG))
     fprintf(out, "rate        %s events per second\n",
             number_short((double)f->events / f->seconds).at);
-  if (all || f->deadlocks > 0)
-    fprintf(out, "deadlocks   %s%s\n", number_grouped(f->deadlocks).at,
-            f->deadlocks > 0 && f->forgetting.revisited > 0
+  uint64_t deadlocks;
+  if (outcome_deadlocks(run, &deadlocks) && (all || deadlocks > 0))
+    fprintf(out, "deadlocks   %s%s\n", number_grouped(deadlocks).at,
+            deadlocks > 0 && f->forgetting.revisited > 0
                 ? " reached, some perhaps several times"
                 : "");
 }
@@ -377,7 +379,7 @@ void outcome_print_figures(const struct outcome *run, bool all, FILE *out) {
   if (run->result == NULL)
     return;
   const struct search_figures *f = &run->result->figures;
-  print_states(f, all, out);
+  print_states(run, all, out);
   if (run->marking != NULL)
     fprintf(out, "marking     at most %s token%s, %s in a place\n",
             number_grouped(run->marking->most).at, run->marking->most == 1 ? "" : "s",

@@ -230,7 +230,8 @@ static void write_first(struct json *json, const struct search_figures *f) {
   json_close_object(json);
 }
 
-static void write_counts(struct json *json, const struct search_figures *f) {
+static void write_counts(struct json *json, const struct outcome *run,
+                         const struct search_figures *f) {
   static const struct search_figures none;
   const struct search_figures *v = f == NULL ? &none : f;
   const struct search_figures *leveled = v->level.known ? f : NULL;
@@ -257,7 +258,9 @@ static void write_counts(struct json *json, const struct search_figures *f) {
   figure(json, "rounds", v->sweep.is_used ? f : NULL, v->sweep.rounds);
   json_close_object(json);
   figure(json, "events", f, v->events);
-  figure(json, "deadlocks", f, v->deadlocks);
+  uint64_t deadlocks;
+  const bool counted = outcome_deadlocks(run, &deadlocks);
+  figure(json, "deadlocks", counted ? f : NULL, deadlocks);
   figure(json, "levels", leveled, v->level.n);
   const struct search_figures *backed = v->level.back_edges_known ? f : NULL;
   figure(json, "back_level_edges", backed, v->level.back_edges);
@@ -352,8 +355,9 @@ void outcome_write_json(const struct outcome *run, FILE *file) {
   json_begin(&json, file);
   json_object(&json, NULL, false);
   write_head(&json, run);
+  outcome_write_not_covered(run, &json);
   write_estimate(&json, run);
-  write_counts(&json, f);
+  write_counts(&json, run, f);
   write_marking(&json, run);
   write_answers(&json, run);
   write_claims(&json, run);

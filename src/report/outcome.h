@@ -53,9 +53,11 @@ struct outcome_claim {
   enum search_guarantee guarantee;
   enum search_error_kind error;
   bool is_undecided; /* the error is none of the claim's own: an assertion, an end */
+  bool covers;       /* if it is complete, the search meets every safety error of the system */
+  bool is_implied; /* a safety search that only backs up the claims: deadlocks are no errors */
   bool has_trail;
   uint32_t length, n_cycle; /* of the trail */
-  uint64_t stored, events;
+  uint64_t stored, events, deadlocks;
   double seconds;
 };
 
@@ -76,6 +78,7 @@ struct outcome {
   const char *reason; /* no search: why; else a doubt about the result, or NULL */
   bool asked;         /* for other properties than runs accept: unchecked ones do not matter */
   bool ends_are_errors; /* a deadlock or invalid end state is an error */
+  bool is_partial;      /* a claim may have kept this search from some states of the system */
   bool counted_all;     /* --keep-going: the number of errors says something */
   const char *order, *store;
   const char *reduce;            /* what was asked not to be fired or kept, or NULL */
@@ -121,6 +124,9 @@ bool outcome_error_text(const struct outcome *, char *text, size_t size);
  */
 char *outcome_reason(const struct outcome *);
 
+/* The deadlocks that were found. False if there were only searches for claims, which see none.
+ */
+bool outcome_deadlocks(const struct outcome *, uint64_t *n);
 /* Different states that were reached; where states are forgotten an estimate. */
 uint64_t outcome_reached(const struct search_figures *);
 /* Estimated part of the states reached that was stored: n of n + wrong. Of states that are
@@ -150,6 +156,8 @@ bool outcome_print_unreached(const struct outcome *, FILE *);
 struct json;
 void outcome_write_run_json(const struct outcome *, FILE *);
 void outcome_write_run(const struct outcome *, struct json *, const char *key);
+/* The safety properties that searches for claims have left open, as an array. */
+void outcome_write_not_covered(const struct outcome *, struct json *);
 /* The whole JSON object. */
 void outcome_write_json(const struct outcome *, FILE *);
 

@@ -28,7 +28,8 @@ static void write_texts(FILE *out, const char *word, const char *const *text, ui
 }
 
 void trailfile_write_head(FILE *out, const struct trailfile *trail) {
-  fprintf(out, "cairn trail 3\nmodel %016llx ", (unsigned long long)trail->model_hash);
+  const int format = trail->merges && trail->merging != TS_MERGE_LEGACY ? 4 : 3;
+  fprintf(out, "cairn trail %d\nmodel %016llx ", format, (unsigned long long)trail->model_hash);
   write_escaped(out, trail->model);
   fputc('\n', out);
   write_texts(out, "option ", trail->option, trail->n_options);
@@ -41,7 +42,7 @@ void trailfile_write(FILE *out, const struct trailfile *trail) {
   if (trail->places > 0)
     fprintf(out, "places %u\n", trail->places);
   if (trail->merges)
-    fputs("merge\n", out);
+    fputs(trail->merging == TS_MERGE_FAIR ? "merge fair\n" : "merge\n", out);
   if (trail->claim != NULL)
     write_texts(out, "claim ", &trail->claim, 1);
   if (trail->general)
@@ -175,11 +176,12 @@ static bool read_head(struct reader *r, struct trailfile *trail) {
   if (!take_word(r, "cairn trail "))
     return damaged(r, "'cairn trail 3'");
   uint32_t at = r->at;
-  r->has_claims = take_word(r, "3");
+  trail->merging = take_word(r, "4") ? TS_MERGE_USUAL : TS_MERGE_LEGACY;
+  r->has_claims = trail->merging == TS_MERGE_USUAL || take_word(r, "3");
   r->has_options = r->has_claims || take_word(r, "2");
   if ((!r->has_options && !take_word(r, "1")) || r->at != r->end) {
     struct span span = {r->source, at, r->end};
-    diag_error(r->diag, span, "this version reads trails of formats 1, 2 and 3 only");
+    diag_error(r->diag, span, "this version reads trails of formats 1 to 4 only");
     return false;
   }
   trail->format = (uint32_t)(r->source->text[at] - '0');
@@ -235,9 +237,11 @@ static bool read_places(struct reader *r, uint32_t *places) {
 }
 
 /* Present only where statements were merged. */
-static bool read_merge(struct reader *r, bool *merges) {
-  *merges = take_word(r, "merge");
-  return !*merges || (finish_line(r) && next_line(r, "'initial'"));
+static bool read_merge(struct reader *r, struct trailfile *trail) {
+  trail->merges = take_word(r, "merge");
+  if (trail->merges && trail->merging == TS_MERGE_USUAL && take_word(r, " fair"))
+    trail->merging = TS_MERGE_FAIR;
+  return !trail->merges || (finish_line(r) && next_line(r, "'initial'"));
 }
 
 /* Present only where a claim ran beside the model. */
@@ -326,7 +330,7 @@ bool trailfile_read(struct arena *arena, struct diag *diag, const struct source 
   struct reader r = {.arena = arena, .diag = diag, .source = source};
   *trail = (struct trailfile){0};
   if (!read_head(&r, trail) || !read_meaning(&r, trail) || !read_places(&r, &trail->places) ||
-      !read_merge(&r, &trail->merges) || !read_claim(&r, trail) ||
+      !read_merge(&r, trail) || !read_claim(&r, trail) ||
       !read_events(&r, &trail->error.trail) || !read_error(&r, &trail->error))
     return false;
   if (!next_line(&r, "'end'"))

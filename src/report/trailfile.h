@@ -2,13 +2,13 @@
  *
  * A small text format, one fact per line, in this order:
  *
- *   cairn trail 3                    format version
+ *   cairn trail 4                    format version
  *   model 1b2c3d4e5f607182 NAME      hash of the model, its file name
  *   option define=N=3                one line per option that changes what the model means
  *   invariant EXPR                   one line per --invariant of the run
  *   places 32                        processes that the model is laid out for, if it
  *                                    did not find out by itself
- *   merge                            statements of the model were merged, if they were
+ *   merge [fair]                     statements of the model were merged, if they were
  *   claim NAME                       the claim that ran beside the model, if one did
  *   general                          its automaton with several marks, if it was that
  *   initial 0                        which initial state
@@ -20,7 +20,9 @@
  *
  * In names and expressions control bytes and backslashes are written \xHH.
  * The hash covers the text, the options and the invariants, so a trail fits one model only.
- * Versions 1 and 2, which are still read, have no claims and cycles, and 1 has no options.
+ * Version 3 differs only in that "merge" means TS_MERGE_LEGACY, and is written unless 4 is
+ * needed. Versions 1 and 2, which are still read, have no claims and cycles, and 1 has no
+ * options.
  */
 #ifndef CAIRN_REPORT_TRAILFILE_H
 #define CAIRN_REPORT_TRAILFILE_H
@@ -42,6 +44,7 @@ struct trailfile {
   bool general;              /* its automaton with several marks */
   uint32_t places;           /* as of struct ts_shape */
   bool merges;               /* statements are merged */
+  enum ts_merging merging;   /* by this rule */
   struct search_error error; /* with the trail; its events live in the arena */
 };
 

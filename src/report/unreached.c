@@ -32,11 +32,13 @@ static int compare(const void *a, const void *b) {
   return order != 0 ? order : strcmp(s->text, t->text);
 }
 
-/* Only a complete search of a language with statements knows. */
+/* Only a complete, exact search of all the system's states knows. An accepting cycle ends a
+ * search even with --keep-going. */
 static bool is_known(const struct outcome *run) {
   const struct search_result *r = run->result;
-  return r != NULL && r->reached != NULL && r->limit == SEARCH_NO_LIMIT &&
-         (r->error.kind == SEARCH_NO_ERROR || run->counted_all);
+  return r != NULL && r->reached != NULL && r->guarantee == SEARCH_EXACT && !run->is_partial &&
+         (r->error.kind == SEARCH_NO_ERROR ||
+          (run->counted_all && run->shape->product_of == NULL));
 }
 
 struct work {

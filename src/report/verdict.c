@@ -155,6 +155,16 @@ enum search_guarantee outcome_guarantee(const struct outcome *run) {
                                                                 : run->result->guarantee;
 }
 
+bool outcome_deadlocks(const struct outcome *run, uint64_t *n) {
+  *n = run->result == NULL ? 0 : run->result->figures.deadlocks;
+  for (uint32_t i = 0; i < run->n_claims; i++)
+    if (run->claim[i].name == NULL) {
+      *n = run->claim[i].deadlocks;
+      return true;
+    }
+  return run->result != NULL && run->shape->product_of == NULL;
+}
+
 uint64_t outcome_reached(const struct search_figures *f) {
   return f->forgetting.states > 0 ? f->forgetting.reached : f->stored;
 }

@@ -41,7 +41,7 @@ enum search_error_kind search_fault_error(const struct ts_shape *shape,
   const struct ts_fault none = {0};
   const struct ts_fault *fault =
       edge->fault < shape->n_faults ? &shape->fault[edge->fault] : &none;
-  if (edge->kind == TS_MODEL_ERROR)
+  if (edge->kind == TS_MODEL_ERROR && !fault->is_assertion)
     return fault->is_exclusive ? SEARCH_EXCLUSIVE : SEARCH_MODEL_ERROR;
   return fault->is_trace ? SEARCH_CLAIM : SEARCH_ASSERTION;
 }

@@ -174,6 +174,7 @@ static void conclude(struct search *s) {
   result->figures.forgetting.kept_known &= result->limit == SEARCH_NO_LIMIT &&
                                            result->figures.open == 0 &&
                                            !result->figures.forgetting.caches;
+  result->has_failed_event = w->lost > 0;
   result->store = s->store_kind;
   result->next_kind = result->limit == SEARCH_MEMORY ? s->moving.next : NULL;
 #ifndef NDEBUG

@@ -313,6 +313,7 @@ struct search_result {
                                                            * found; made for a move, or after
                                                            * memory has run out */
   uint32_t n_estimates;
+  bool has_failed_event;              /* some event was an error without a successor */
   bool cut_in_move;                   /* the last move lost states, and the search ended */
   const struct store_kind *next_kind; /* memory ran out, and the states could have moved here,
                                        * had there been room for that; or NULL */

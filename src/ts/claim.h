@@ -70,6 +70,18 @@ static inline bool claim_is_label(const struct claim *claim) {
   return claim->kind == CLAIM_ACCEPTANCE || claim->kind == CLAIM_PROGRESS;
 }
 
+/* True if the claim can wait in its initial state whatever the system does. Its product then
+ * contains every reachable state of the system. */
+static inline bool claim_follows_all(const struct claim *claim) {
+  for (uint32_t i = claim->first[claim->initial]; i < claim->first[claim->initial + 1]; i++) {
+    const struct claim_edge *e = &claim->edge[i];
+    for (uint32_t k = 0; e->to == claim->initial && k < e->n_cubes; k++)
+      if (e->cube[k].yes == 0 && e->cube[k].no == 0)
+        return true;
+  }
+  return false;
+}
+
 /* The claim with its general automaton, which it has. */
 static inline struct claim claim_general(const struct claim *claim) {
   struct claim general = *claim;

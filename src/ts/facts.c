@@ -1,7 +1,10 @@
 /* facts.c - a decorator that does not trust what is said of quiet steps and dead variables.
  *
  * A quiet step: after any event of another process, the same steps of this one are enabled as
- * before, and both orders lead to the same state. A dead variable: in the state with other
+ * before, and both orders lead to the same state. The step ends, and under fairness it leaves
+ * the same other processes enabled.
+ *
+ * A dead variable: in the state with other
  * values of all that is dead there, the same events are enabled, have the same faults, and lead
  * to states that are equal but for what is dead then. Slow on purpose.
  */
@@ -15,7 +18,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { LIST = 32, LENGTH = 640, SEED = 7 };
+enum { LIST = 32, LENGTH = 640, SEED = 7, TRACE_WORDS = 4096 };
 
 struct facts {
   struct forward forward;
@@ -23,6 +26,9 @@ struct facts {
   struct budget *budget;
   struct list here, then, other; /* successors of the state, of one of them, of another */
   uint8_t *altered, *left, *right;
+  uint64_t *skip;   /* a bit per action */
+  uint8_t *endless; /* a byte per statement */
+  const struct ts_fault *failure;
   uint64_t random, tested, untested;
   bool short_of_memory; /* while the state in hand was tested */
   char complaint[LENGTH];
@@ -108,8 +114,74 @@ static bool closes(struct facts *f, uint32_t first, uint32_t j) {
   return false;
 }
 
-static void check_quiet(struct facts *f, const struct ts_quiet *q, const uint8_t *state) {
+static size_t skip_bytes(const struct ts_shape *shape) {
+  return (shape->n_actions / 64u + 1) * sizeof(uint64_t);
+}
+
+static size_t endless_bytes(const struct ts_shape *shape) {
+  return ts_notes(shape)->n_statements + (size_t)1;
+}
+
+/* Fires the quiet steps alone, to see whether one never ends or fails. */
+static void check_ends(struct facts *f, const struct ts_quiet *q, const uint8_t *state,
+                       uint32_t length) {
+  const struct ts *inner = f->forward.inner;
+  memset(f->skip, 0xFF, skip_bytes(inner->shape));
+  for (uint32_t a = q->first; a < q->first + q->n; a++)
+    bits_clear(f->skip, a);
+  f->then.batch.endless = f->endless;
+  f->short_of_memory |= !list_fill(&f->then, inner, ts_code(inner), state, length, f->skip);
+  f->then.batch.endless = NULL;
+  if (memchr(f->endless, 1, endless_bytes(inner->shape)) != NULL)
+    complain(f, "a step that would be merged may never end", q->first, state);
+  for (uint32_t i = 0; i < f->then.batch.n; i++)
+    if (f->then.batch.edge[i].kind == TS_MODEL_ERROR)
+      f->failure = &inner->shape->fault[f->then.batch.edge[i].fault];
+}
+
+/* Fairness is limited to fewer than 64 processes, whose components are consecutive. */
+static uint64_t mover_bit(const struct facts *f, uint32_t action) {
+  return UINT64_C(1) << f->forward.inner->shape->action[action].mover[0].component % 64;
+}
+
+/* The processes that take part in any of a state's events, which are in the list. */
+static uint64_t enabled_in(struct facts *f, const struct list *list, const uint8_t *state,
+                           uint32_t length) {
+  uint32_t word[TRACE_WORDS];
+  uint64_t enabled = 0;
+  for (uint32_t i = 0; i < list->batch.n; i++) {
+    const struct ts_event event = list->batch.edge[i].event;
+    struct ts_trace trace = {.at = word, .capacity = TRACE_WORDS, .last = TS_NONE};
+    struct ts_edge edge;
+    enabled |= mover_bit(f, event.action);
+    ts_fire_traced(f->forward.inner, state, length, event, &edge, f->left, &trace);
+    for (uint32_t at = trace.last; at < TRACE_WORDS - 3; at = word[at + 2])
+      enabled |= mover_bit(f, word[at + 3]);
+  }
+  return enabled;
+}
+
+static void check_fair(struct facts *f, const struct ts_quiet *q, const uint8_t *state,
+                       uint32_t length) {
+  const uint64_t before = enabled_in(f, &f->here, state, length);
+  for (uint32_t i = 0; i < f->here.batch.n; i++) {
+    const struct ts_edge *edge = &f->here.batch.edge[i];
+    const uint8_t *next = list_row(&f->here, i);
+    if (!is_of(q, edge) || edge->kind == TS_MODEL_ERROR ||
+        !fill(f, &f->then, next, edge->length))
+      continue;
+    if ((before ^ enabled_in(f, &f->then, next, edge->length)) & ~mover_bit(f, q->first))
+      complain(f, "a step that would be merged decides whether another process is enabled",
+               edge->event.action, state);
+  }
+}
+
+static void check_quiet(struct facts *f, const struct ts_quiet *q, const uint8_t *state,
+                        uint32_t length) {
   f->tested++;
+  check_ends(f, q, state, length);
+  if (f->facts->fair)
+    check_fair(f, q, state, length);
   for (uint32_t i = 0; i < f->here.batch.n && f->complaint[0] == '\0'; i++) {
     const struct ts_edge *edge = &f->here.batch.edge[i];
     if (is_of(q, edge) || edge->kind == TS_MODEL_ERROR ||
@@ -197,7 +269,7 @@ static void check_state(struct facts *f, const uint8_t *state, uint32_t length) 
     return;
   for (uint32_t i = 0; i < f->facts->n_quiet && f->complaint[0] == '\0'; i++)
     if (is_at(f, &f->facts->quiet[i].at, state))
-      check_quiet(f, &f->facts->quiet[i], state);
+      check_quiet(f, &f->facts->quiet[i], state, length);
   if (f->facts->n_unread > 0 && f->complaint[0] == '\0')
     check_unread(f, state, length);
 }
@@ -226,7 +298,10 @@ struct ts *ts_facts_open(const struct ts *inner, struct budget *budget) {
   f->budget = budget;
   f->random = SEED;
   f->altered = budget_alloc(budget, BUDGET_OTHER, 3 * stride);
-  bool fine = list_open(&f->here, inner->shape, LIST, budget) && f->altered != NULL;
+  f->skip = budget_alloc(budget, BUDGET_OTHER, skip_bytes(inner->shape));
+  f->endless = budget_alloc(budget, BUDGET_OTHER, endless_bytes(inner->shape));
+  bool fine = list_open(&f->here, inner->shape, LIST, budget) && f->altered != NULL &&
+              f->skip != NULL && f->endless != NULL;
   fine = list_open(&f->then, inner->shape, LIST, budget) && fine;
   if (list_open(&f->other, inner->shape, LIST, budget) && fine) {
     f->left = f->altered + stride;
@@ -242,6 +317,10 @@ const char *ts_facts_complaint(const struct ts *ts) {
   return f->complaint[0] == '\0' ? NULL : f->complaint;
 }
 
+const struct ts_fault *ts_facts_failure(const struct ts *ts) {
+  return facts_of(ts)->failure;
+}
+
 uint64_t ts_facts_tested(const struct ts *ts) {
   return facts_of(ts)->tested;
 }
@@ -255,6 +334,8 @@ void ts_facts_close(struct ts *ts) {
     return;
   struct facts *f = facts_of(ts);
   const size_t stride = ts_stride(f->forward.inner->shape);
+  budget_free(f->budget, BUDGET_OTHER, f->skip, skip_bytes(f->forward.inner->shape));
+  budget_free(f->budget, BUDGET_OTHER, f->endless, endless_bytes(f->forward.inner->shape));
   list_free(&f->here);
   list_free(&f->then);
   list_free(&f->other);

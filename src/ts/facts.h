@@ -37,12 +37,15 @@ struct ts_facts {
   const struct ts_quiet *quiet;
   const struct ts_unread *unread;
   uint32_t n_quiet, n_unread;
+  bool fair; /* quiet steps do not change which other processes are enabled */
 };
 
 /* Of a shape that has facts; the inner ts must outlive it. NULL if the budget is exhausted. */
 struct ts *ts_facts_open(const struct ts *inner, struct budget *);
 /* The first fact that does not hold, one sentence, or NULL. Owned by the decorator. */
 const char *ts_facts_complaint(const struct ts *);
+/* A model error that a quiet step ran into, or NULL. Merging would hide the state before it. */
+const struct ts_fault *ts_facts_failure(const struct ts *);
 /* Facts that were tested so far, in each state anew; states of which not all were, for there
  * was no memory. */
 uint64_t ts_facts_tested(const struct ts *);

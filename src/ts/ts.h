@@ -125,6 +125,8 @@ struct ts_measure {
 struct ts_fault {
   const char *message; /* one sentence without the place */
   struct ts_place place;
+  bool is_assertion; /* also where the event has no successor, because it never ends */
+  bool is_limit;     /* of this program: no mistake in the model */
   bool is_trace;     /* a trace of the model is violated: an assertion of another name */
   bool is_exclusive; /* a channel is used that another process claims: a model error likewise */
 };
@@ -165,6 +167,14 @@ struct ts_channel {
   uint32_t first, n_slots, count;
   const uint32_t *cells;
   uint32_t given, given_least, given_most; /* as of a variable */
+};
+
+/* Which statements may be merged. This decides what the events of a model are, so trails and
+ * checkpoints record it. */
+enum ts_merging {
+  TS_MERGE_USUAL,
+  TS_MERGE_FAIR,  /* also preserves which processes are enabled */
+  TS_MERGE_LEGACY /* of trail format 3 and checkpoint format 14: also merges atomic loops */
 };
 
 struct ts_control;

@@ -85,6 +85,7 @@ for model in ["workers", "atomic", "spinning"]:
             CHECKPOINTS[name + "-ltl"] = f"{words} {HOLDS}"
             CHECKPOINTS[name + "-weak"] = f"{words} {HOLDS} --fairness weak"
 TRAILS["workers-auto-strong"] = f"workers.pml --reduce auto {FAILS} --fairness strong"
+CHECKPOINTS["implied-safety"] = "workers.pml --ltl '<> (a == 0)' --reduce merge"
 CHECKPOINTS["workers-auto-strong"] = f"workers.pml --reduce auto {HOLDS} --fairness strong"
 
 # Commands whose JSON keys and value types are recorded.

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
-"""Writes golden/RELEASE from a built checkout of that release: generate.py RELEASE CHECKOUT
+"""Writes golden/RELEASE from a built checkout of that release: generate.py RELEASE CHECKOUT [CASE...]
 
+With CASE names, only these trails and checkpoints are written: enough for a new file format.
 Stored files that are already there are kept, so that running it again only adds new cases.
 """
 
@@ -75,10 +76,15 @@ def interfaces(w, golden, checkout):
 def main():
     golden, checkout = HERE / "golden" / sys.argv[1], Path(sys.argv[2]).resolve()
     golden.mkdir(parents=True, exist_ok=True)
+    if sys.argv[3:]:
+        cases.TRAILS, cases.CHECKPOINTS = ({name: table[name] for name in sys.argv[3:] if name in table}
+                                           for table in (cases.TRAILS, cases.CHECKPOINTS))
+        cases.JSON = []
     with workspace(checkout / "build/cairn") as w:
         manifest = {"trail": dict(trails(w, golden)), "checkpoint": dict(checkpoints(w, golden)),
-                    "json": dict(json_keys(w)), "command": dict(commands(w)), "bench": bench(w, golden),
-                    **interfaces(w, golden, checkout)}
+                    "json": dict(json_keys(w))}
+        if not sys.argv[3:]:
+            manifest.update(command=dict(commands(w)), bench=bench(w, golden), **interfaces(w, golden, checkout))
     (golden / "manifest.json").write_text(json.dumps(manifest, indent=1) + "\n")
     for kind, wanted in [("trail", cases.TRAILS), ("checkpoint", cases.CHECKPOINTS), ("json", cases.JSON)]:
         print(f"{kind}: {len(manifest[kind])} written; not supported:", *(n for n in wanted if n not in manifest[kind]))

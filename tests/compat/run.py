@@ -13,6 +13,13 @@ from pathlib import Path
 
 from common import HERE, keys, summary, workspace
 
+# Results of a release that were not justified. These searches merged statements unsoundly, so they are resumed
+# and then repeated with the remaining reductions. A search for a formula reported 0 deadlocks without counting.
+REPEATED = {("c9a53667", name): reduce for name, reduce in [
+    ("workers-merge-weak", "none"), ("workers-auto-weak", "dead"), ("workers-auto-strong", "dead"),
+    ("spinning-merge", "none"), ("spinning-auto", "por,dead")]}
+NOW_NULL = {"check workers.pml --ltl '<>[](a == 0)'": ".deadlocks"}
+
 
 def same(found, expected):
     assert found == expected, f"{found}, expected {expected}"
@@ -31,14 +38,21 @@ def check_trail(w, golden, name, arguments, _):
 def check_checkpoint(w, golden, name, case, _):
     (w.folder / "saved").write_bytes(lzma.decompress((golden / f"{name}.ckpt.xz").read_bytes()))
     bare = " ".join([case["arguments"].split()[0], *re.findall("--allow-c", case["arguments"])])
+    expected, reduce = case["result"], REPEATED.get((golden.name, name))
+    if reduce:
+        expected = summary(w.json("check " + re.sub(r"--reduce \S+", "--reduce " + reduce, case["arguments"])))
+        same(expected["verdict"], case["result"]["verdict"])
     for arguments in sorted({case["arguments"], bare}):
         done = w.run(f"check {arguments} --resume saved --json result.json")
         assert done.returncode in (0, 1, 3), done.stderr
-        same(summary(json.loads((w.folder / "result.json").read_text())), case["result"])
+        same(summary(json.loads((w.folder / "result.json").read_text())), expected)
+        same("again without statement merging" in done.stderr, bool(reduce))
 
 
 def check_json(w, golden, arguments, expected, _):
     shutil.copy(golden / "promela-include.trail", w.folder)
+    if arguments in NOW_NULL:
+        expected = expected.replace(NOW_NULL[arguments] + ":number", NOW_NULL[arguments])
     same(sorted(set(expected.split()) - keys(w.json(arguments))), [])
 
 

@@ -91,7 +91,7 @@ static const char *again(const struct ts *ts, struct search_options options,
   search_result_free(&result);
   if (!saving->is_saved)
     return NULL;
-  if (saving->failed || !sink_read(saving->sink, saving->path, FORMAT))
+  if (saving->failed || !sink_read(saving->sink, saving->path, FORMAT, &(uint32_t){FORMAT}))
     return sink_why(saving->sink);
   options.checkpoint = (struct search_checkpoint_options){.resume = saving->sink};
   search_run(ts, &options, budget, &result);

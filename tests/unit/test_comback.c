@@ -159,7 +159,7 @@ static void example_stop_and_go_on(struct example *e) {
   store_comback.end(e->work);
   store_comback.close(e->store);
   example_start(e, STORE_NO_CACHE, 0);
-  assert_true(sink_read(sink, path, 1) && store_comback.load(e->store, sink) &&
+  assert_true(sink_read(sink, path, 1, &(uint32_t){1}) && store_comback.load(e->store, sink) &&
               sink_commit(sink));
   e->work = store_comback.begin(e->store);
   assert_non_null(e->work);

@@ -392,7 +392,7 @@ static void save_beside(const char *name, struct store_config config, struct sin
     assert_true(sink_commit(sink));
     run_close(&b);
     run_open(&b, name, config);
-    assert_true(sink_read(sink, path, 1));
+    assert_true(sink_read(sink, path, 1, &(uint32_t){1}));
     assert_true(b.kind->load(b.store, sink));
     assert_true(sink_commit(sink));
     a.kind->usage(a.store, &one);

@@ -99,7 +99,7 @@ static void test_saved(void **state) {
     wander(&p, &s, 1);
   assert_true(sink_create(sink, name, FORMAT) && path_pass(&p, sink) &&
               streaks_pass(&s, sink) && sink_commit(sink));
-  assert_true(sink_read(sink, name, FORMAT) && path_pass(&again, sink) &&
+  assert_true(sink_read(sink, name, FORMAT, &(uint32_t){FORMAT}) && path_pass(&again, sink) &&
               streaks_pass(&loaded, sink) && sink_commit(sink));
   assert_int_equal(again.n, p.n);
   compare(&again, &loaded, 20000);

@@ -551,7 +551,8 @@ static void copy_parents(struct parents *from, struct parents *to, struct budget
   struct sink *sink = sink_open(budget);
   assert_true(sink_create(sink, path, 1) && parents_pass(from, sink) && sink_commit(sink));
   parents_init(to, budget);
-  assert_true(sink_read(sink, path, 1) && parents_pass(to, sink) && sink_commit(sink));
+  assert_true(sink_read(sink, path, 1, &(uint32_t){1}) && parents_pass(to, sink) &&
+              sink_commit(sink));
   sink_close(sink);
   unlink(path);
 }

@@ -79,7 +79,7 @@ static bool write_file(struct world *w, uint32_t n) {
 static bool read_file(struct world *w) {
   struct sink *sink = w->sink;
   memset(w->taken, 0xEE, LARGE);
-  if (!sink_read(sink, w->path, FORMAT))
+  if (!sink_read(sink, w->path, FORMAT, &(uint32_t){FORMAT}))
     return false;
   sink_section(sink, "first");
   uint32_t n = (uint32_t)sink_take_count(sink, LARGE);
@@ -193,7 +193,7 @@ static void refuses_for_its_user(void **state) {
   assert_true(sink_create(w->sink, w->path, FORMAT));
   sink_same(w->sink, 5, "never");
   assert_true(sink_commit(w->sink));
-  assert_true(sink_read(w->sink, w->path, FORMAT));
+  assert_true(sink_read(w->sink, w->path, FORMAT, &(uint32_t){FORMAT}));
   sink_same(w->sink, 6, "is of six");
   assert_false(sink_commit(w->sink));
   assert_non_null(strstr(sink_why(w->sink), "is of six"));
@@ -202,7 +202,7 @@ static void refuses_for_its_user(void **state) {
 static void reads_to_the_end(void **state) {
   struct world *w = *state;
   assert_true(write_file(w, SMALL));
-  assert_true(sink_read(w->sink, w->path, FORMAT));
+  assert_true(sink_read(w->sink, w->path, FORMAT, &(uint32_t){FORMAT}));
   sink_section(w->sink, "first");
   assert_false(sink_commit(w->sink));
   assert_non_null(strstr(sink_why(w->sink), "more in it"));
@@ -230,7 +230,7 @@ static void writes_to_files_only(void **state) {
   assert_false(sink_create(w->sink, "/dev/null", FORMAT));
   assert_false(sink_create(w->sink, "/tmp/no/such/folder/file", FORMAT));
   assert_non_null(strstr(sink_why(w->sink), "cannot be written"));
-  assert_false(sink_read(w->sink, w->folder, FORMAT));
+  assert_false(sink_read(w->sink, w->folder, FORMAT, &(uint32_t){FORMAT}));
 }
 
 /* A limit on the size of files stands for a full disk. */

@@ -495,7 +495,8 @@ static void save(const struct run *r, struct file *f) {
 
 /* Loads what was saved into a store that was just opened; false: the file was refused. */
 static bool load(const struct store_kind *kind, struct store *store, struct file *f) {
-  return sink_read(f->sink, f->path, 1) && kind->load(store, f->sink) && sink_commit(f->sink);
+  return sink_read(f->sink, f->path, 1, &(uint32_t){1}) && kind->load(store, f->sink) &&
+         sink_commit(f->sink);
 }
 
 static void expect_same_usage(const struct store_usage *a, const struct store_usage *b) {

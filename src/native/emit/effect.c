@@ -14,6 +14,7 @@ static void assertion(struct emit *e, const struct emit_context *in,
   snprintf(message, sizeof message, "%.200s",
            effect->text ? effect->text : ir_expr_text(e->arena, effect->value));
   uint32_t fault = emit_fault(e, effect, EMIT_FAULT, effect->span, message);
+  e->faults.at[fault].is_assertion = true;
   size_t from = e->expr.length;
   emit_truth(e, in, effect->value, false);
   snprintf(tail, sizeof tail, " && broken == TS_NONE) broken = %uu;", fault);

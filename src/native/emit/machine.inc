@@ -50,6 +50,7 @@ struct run {
   /* A sequence of steps. */
   uint32_t inside, muted, probe, action, choice, from, kept_limit, kept_sieve, kept_any;
   uint32_t kept_length, kept_timeout, top, loops;
+  uint32_t endless_fault, endless_step; /* an assertion failed on a path that never ends */
   struct held *held;
   uint8_t *stack;
   uint32_t asked[8]; /* probe: the processes asked about, one bit each */
@@ -298,6 +299,7 @@ static NOINLINE int32_t begin(struct run *run, uint32_t action) {
   run->any = 0;
   run->top = 0;
   run->loops = 0;
+  run->endless_fault = TS_NONE;
   run->base = TS_NONE;
   if (run->trace && !run->muted)
     tell_step(run, action);
@@ -335,6 +337,10 @@ static uint32_t go_on(struct run *run, uint32_t n) {
   if (h->cycle) {
     if (repeats(run, h, s)) {
       note_endless(run, s, h->self);
+      if (run->endless_fault == TS_NONE) {
+        run->endless_fault = h->fault;
+        run->endless_step = h->step;
+      }
       run->top--;
       return n;
     }
@@ -362,13 +368,23 @@ static uint32_t go_on(struct run *run, uint32_t n) {
   return n;
 }
 
-/* The sequence is over when nothing is held any more. */
+/* A way ends in a model error. */
+static NOINLINE uint32_t stop(struct run *run, uint32_t n, uint32_t fault) {
+  return arrives(run, n) ? failed(run, n, run->action, fault) : n;
+}
+
+/* The sequence is over when nothing is held any more. A path that never ends is an event only
+ * if an assertion fails on it: the action's last one, without a successor. */
 static NOINLINE uint32_t end(struct run *run, uint32_t n, uint32_t before) {
   const uint32_t any = run->any;
   uint32_t i;
   run->timeout = 0;
   while (run->top && !run->full && !run->muted && !TICK(run))
     n = go_on(run, n);
+  if (run->endless_fault != TS_NONE) {
+    run->step = run->endless_step;
+    n = stop(run, n, run->endless_fault);
+  }
   for (i = before; i < n; i++) {
     run->edges[i].event.action = run->action;
     run->edges[i].event.choice = run->from + (i - before);
@@ -382,11 +398,6 @@ static NOINLINE uint32_t end(struct run *run, uint32_t n, uint32_t before) {
   run->timeout = run->kept_timeout;
   run->muted = 0;
   return n;
-}
-
-/* A way ends in a model error. */
-static NOINLINE uint32_t stop(struct run *run, uint32_t n, uint32_t fault) {
-  return arrives(run, n) ? failed(run, n, run->action, fault) : n;
 }
 
 //@ INNER

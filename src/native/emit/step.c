@@ -226,6 +226,7 @@ static void long_step(struct emit *e, const struct emit_context *in,
   const struct ir_edge *edge = s->edge;
   uint32_t fault = emit_fault(e, edge, EMIT_CONFLICT, edge->span,
                               "too many steps in a row that are not stored");
+  e->faults.at[fault].is_limit = true;
   e->helpers |= EMIT_RUNS;
   bool escaped = e->escaped; /* what follows goes to a label of its own */
   emit_line(e, "{");

@@ -91,7 +91,7 @@ static void print_move(struct emit *e, const struct emit_context *in) {
       emit_fault(e, t, EMIT_CONFLICT, t->span, "two events of the trace fit one message");
   const struct ir_expr target = {.kind = IR_VARIABLE, .span = t->span, .variable = t->at};
   const struct emit_value value = {"(int32_t)to", {0, (int32_t)t->over}, t->span};
-  e->faults.at[fault].is_trace = true;
+  e->faults.at[fault].is_trace = e->faults.at[fault].is_assertion = true;
   if (t->negated) {
     emit_line(e, "if (found == 0) to = %u;", t->over);
     emit_line(e, "else if (to == %u && *broken == TS_NONE) *broken = %u;", t->over, fault);

@@ -333,7 +333,8 @@ static bool make_row(struct making *m, uint32_t step, enum state state, uint32_t
   const struct ts_control *c = m->control;
   const struct related *r = m->related;
   bool waits = c->step[step].flags & TS_STEP_WAITS;
-  memset(m->row, waits && state == ENABLED ? 0xFF : 0, m->conflict->words * sizeof *m->row);
+  bool all = state == ENABLED && (waits || (c->step[step].flags & TS_STEP_MAY_WAIT));
+  memset(m->row, all ? 0xFF : 0, m->conflict->words * sizeof *m->row);
   if (!waits) {
     if (r->words == 0)
       add_items(m, step, state);

@@ -1,0 +1,118 @@
+#!/usr/bin/env python3
+"""A verdict covers what it says it covers: with reductions, beside formulas, and with endless atomic sequences."""
+import sys
+
+from harness import main
+
+ENGINES = ("ndfs", "scc", "owcty")
+SERVER = """chan c = [0] of { bit }; bit done;
+active proctype S() { bit x, y; do :: %s -> y = x; x = 0 od }
+active proctype A() { do :: %s od }
+active proctype B() { %s; done = 1 }
+"""
+LATE = "byte x, a[2]; active proctype P() { x = 1; do :: x < 200 -> x++ :: else -> break od; %s }\n"
+GOAL = "<> (x == 1)"
+
+
+def check_merging_keeps_fair_cycles(t):
+    for steps in ("c?x", "c!0", "c!1"), ("c!x", "c?_", "c?_"), ("timeout", "false", "timeout"):
+        t.file("m.pml", SERVER % steps)
+        for how in ["--reduce", "merge"], ["--reduce", "auto"], ["--check", "merge"]:
+            t.check("m.pml", "--ltl", "<> done", "--fairness", "weak", "--trail", "m.trail", *how, status=1)
+            t.run("trail", "m.pml", "m.trail")
+            t.check("m.pml", "--ltl", "<> done", "--fairness", "strong", *how)
+
+
+def check_fairness_still_merges(t):
+    t.file("m.pml", SERVER % ("c?x", "c!0", "c!1"))
+    assert t.check("m.pml", "--ltl", "<> done", "--fairness", "strong", "--reduce", "auto")["merged"] == 1
+
+
+def check_the_state_before_a_failing_step_is_searched(t):
+    for step in "a[i] = 1", "i = 1 / a[0]", "d_step { i = 0; i }", "d_step { do :: i++ od }":
+        t.file("m.pml", "bit g; active proctype A() { byte a[2], i = 2; g = 1; %s }\n"
+                        "active proctype B() { g; assert(0) }" % step)
+        plain = t.check("m.pml", "--keep-going", status=1)
+        merged = t.check("m.pml", "--keep-going", "--reduce", "merge", status=1)
+        assert (merged["errors"], merged["unreached"]) == (plain["errors"], plain["unreached"]), step
+        assert "would be merged fails (m.pml:1)" in t.run("check", "m.pml", "--check", "merge", status=1).stderr
+
+
+def check_por_keeps_steps_that_others_release(t):
+    other = "bit h; active proctype B() { if :: h = 1 :: h = 1 :: h = 1 fi }\n"
+    for model in (other + "active proctype A() { bit y; if :: y = 1 "
+                          ":: atomic { y = 0; do :: !h -> y = 0 :: else -> break od }; assert(0) fi }",
+                  "bit g, d; active proctype A() { g || timeout; d = 1 } active proctype B() { timeout; assert(d) }"):
+        t.file("m.pml", model)
+        for reduce in "por", "por:alone", "por:chosen", "por:stubborn", "auto":
+            assert t.check("m.pml", "--reduce", reduce, status=1)["error"]["kind"] == "assertion"
+
+
+def check_an_assertion_fails_in_an_endless_sequence(t):
+    for body in ("assert(x); do :: x = 0 od", "do :: x++; assert(x != 200) od",
+                 "if :: skip :: assert(x); do :: x++ od fi"):
+        t.file("m.pml", "byte x; active proctype P() { atomic { %s } }" % body)
+        for how in [], ["--order", "dfs"], ["--reduce", "auto"], ["--self-check"]:
+            assert t.check("m.pml", "--trail", "m.trail", *how, status=1)["error"]["kind"] == "assertion"
+            assert "model error" not in t.run("trail", "m.pml", "m.trail").stdout
+
+
+def check_liveness_is_open_where_a_run_stays_in_atomic(t):
+    t.file("m.pml", "bit x, done;\nactive proctype P() { atomic { x = 0; do :: x = 1 :: break od }; done = 1 }")
+    questions = [["--ltl", "<> done", "--cycles", engine] for engine in ENGINES]
+    questions += [["--property", "progress"], ["--ltl", "<> done", "--fairness", "weak"], ["--ltl", "X X done"]]
+    for words in questions:
+        for reduce in "none", "auto":
+            answer = t.check("m.pml", *words, "--reduce", reduce, status=3)
+            assert "atomic sequence forever (m.pml:2)" in answer["reason"], answer["reason"]
+    t.check("m.pml", "--ltl", "[] (x < 2)")
+    t.check("m.pml")
+
+
+def check_a_formula_does_not_hide_safety(t):
+    for last, kind in ("assert(x == 0)", "assertion"), ("a[x] = 1", "model-error"):
+        t.file("m.pml", LATE % last)
+        for engine in ENGINES:
+            answer = t.check("m.pml", "--ltl", GOAL, "--cycles", engine, "--trail", "m.trail", status=1)
+            assert answer["error"]["kind"] == kind and answer["claims"][0]["verdict"] == "verified"
+            t.run("trail", "m.pml", "m.trail")
+    t.file("m.pml", LATE % "skip" + "ltl p { %s }" % GOAL)
+    for words in ["--claim", "p"], ["--property", "acceptance"], ["--ltl", GOAL]:
+        assert t.check("m.pml", *words, "--invariant", "x < 9", status=1)["error"]["kind"] == "invariant"
+    t.check(t.source + "/models/mutex-wrong.dve", "--ltl", "<> (busy == 1)", status=1)
+
+
+def check_a_formula_does_not_make_deadlocks_errors(t):
+    t.file("m.pml", LATE % "assert(x); false")
+    answer = t.check("m.pml", "--ltl", GOAL)
+    assert (answer["deadlocks"], answer["not_covered"]) == (1, ["deadlocks"])
+
+
+def check_a_claim_alone_says_what_it_left_open(t):
+    t.file("m.pml", LATE % "assert(x == 0)" + "ltl p { %s }" % GOAL)
+    answer = t.check("m.pml", "--claim", "p")
+    assert len(answer["claims"]) == 1 and answer["not_covered"] == ["assertions", "model errors", "deadlocks"]
+    assert answer["deadlocks"] is answer["unreached"] is answer["never_possible"] is None
+    text = t.run("check", "m.pml", "--claim", "p", "--stats").stdout
+    assert "checked     ltl p\nnot checked 1 assertion and model errors" in text and "deadlocks" not in text, text
+    assert t.check("m.pml", "--claim", "p", "--property", "safety", status=1)["not_covered"] == []
+
+
+def check_a_lossy_search_knows_no_unreached_statements(t):
+    t.file("m.pml", LATE % "skip")
+    assert t.check("m.pml", "--store", "bitstate,1M", status=3)["unreached"] is None
+
+
+def check_both_searches_of_a_formula_resume(t):
+    t.file("m.pml", "short x; active proctype P() { do :: x < 9000 -> x++ :: else -> break od; assert(x == 0) }")
+    words = ["m.pml", "--ltl", "<> (x == 2000)", "--cycles", "ndfs"]
+    whole = [c["stored"] for c in t.check(*words, status=1)["claims"]]
+    for states, searches in ("3500", 1), ("15000", 2):
+        cut = t.check(*words, "--checkpoint", states + ",0.000001", "--max-states", states, status=3)
+        assert len(cut["claims"]) == searches
+        for given in words, words[:1], words + ["--order", "dfs"]:
+            assert [c["stored"] for c in t.check(*given, "--resume", states, status=1)["claims"]] == whole
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))

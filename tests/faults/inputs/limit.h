@@ -1,0 +1,1 @@
+#define BAD 99

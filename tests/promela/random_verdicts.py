@@ -1,0 +1,162 @@
+#!/usr/bin/env python3
+"""Random Promela models must get the same verdicts with a reduction as without.
+
+    random_verdicts.py [--cairn PROGRAM] [--count N] [--first SEED] [--jobs N] [--reduce NAMES] [--facts]
+    random_verdicts.py --show SEED
+
+random_model.py avoids what Spin cannot judge (endless and failing steps), and most of its models end or fail
+an assertion before fairness matters. The models here are small servers and clients that loop forever. They
+mix private steps, which get merged, with everything that makes one process's enabledness depend on another's
+location: rendezvous, timeout, else, unless and provided. Some have endless atomic sequences or failing steps.
+
+Each model is asked for safety (also with --keep-going, comparing unreached statements), and for a formula
+and for progress under each fairness. --facts runs --check merge in place of the reduced search.
+"""
+import argparse
+import collections
+import concurrent.futures
+import json
+import os
+import random
+import subprocess
+import sys
+import tempfile
+
+HEAD = "chan r = [0] of { bit };\nchan s = [0] of { bit };\nchan q = [1] of { bit };\nbit g, h, done;\n"
+PRIVATE = ["y = x", "x = 1 - x", "skip", "y = 0", "x = 0", "if :: x -> y = 1 :: else fi",
+           "if :: x = 0 :: x = 1 fi", "atomic { x = y; y = 0 }", "atomic { do :: x -> x = 0 :: else -> break od }"]
+SHARED = ["g = 1", "g = 0", "g = 1 - g", "h = g", "h = x", "x = g", "g", "!g", "!h"]
+FEATURES = {
+    "rendezvous": ["r!0", "r!x", "r?x", "r?x", "r!1", "r?0", "s!0", "s?y", "atomic { r?x; s!x }"],
+    "timeout": ["timeout", "timeout", "timeout && !h", "g || timeout"],
+    "queue": ["q!x", "q?x", "nempty(q)", "atomic { nfull(q) -> q!0 }"],
+    "assertion": ["assert(!g)", "assert(g || !h)", "assert(!done)"],
+    "endless": ["atomic { do :: x = 1 - x od }", "atomic { y = 0; do :: x -> skip :: else -> break od }",
+                "atomic { do :: y = 0 :: break od }", "atomic { do :: g -> skip :: else -> break od }",
+                "atomic { y = 0; do :: !h -> y = 0 :: else -> break od; g = 1 }",
+                "atomic { r?x; do :: !g -> y = 0 :: else -> break od }",
+                "atomic { do :: x -> assert(!y) :: else -> break od }"],
+    "failing": ["a[x + 1] = 0", "y = 1 / x", "d_step { y = 0; x }", "d_step { do :: x -> y = 0 :: else -> break od }",
+                "a[x + y] == 0"],
+}
+CHANCE = {"rendezvous": 0.6, "timeout": 0.3, "queue": 0.2, "assertion": 0.2, "endless": 0.25, "failing": 0.15}
+FORMULAS = ["<> done", "<> done", "<> done", "[] <> g", "<> [] !g", "[] (g -> <> done)", "!h U done",
+            "([] <> g) -> <> done", "[] !(g && h)"]
+FAIRNESS = ("none", "weak", "strong")
+
+
+class Model:
+    def __init__(self, seed):
+        self.r = random.Random(seed)
+        self.features = [name for name, chance in CHANCE.items() if self.r.random() < chance]
+        if "endless" in self.features and self.r.random() < 0.5:
+            self.features.append("assertion")
+        self.text = HEAD + "".join(self.process(i) for i in range(self.r.choice([2, 3, 3])))
+        self.formula = self.r.choice(FORMULAS)
+
+    def visible(self):
+        r = self.r
+        return r.choice(FEATURES[r.choice(self.features)] if self.features and r.random() < 0.7 else SHARED)
+
+    def sequence(self):
+        r, steps = self.r, []
+        for _ in range(r.choice([1, 1, 1, 2])):
+            step = self.visible()
+            if r.random() < 0.08:
+                step = "if :: %s :: else fi" % r.choice(["g", "!h", "r!0"])
+            steps += [step] + r.choices(PRIVATE, k=r.choice([0, 1, 1, 2]))
+        if r.random() < 0.08:
+            return "skip; { %s } unless { %s }" % ("; ".join(steps), r.choice(["g", "x", "r?x", "timeout"]))
+        return "; ".join(steps)
+
+    def process(self, number):
+        r = self.r
+        if number == 0:
+            body = self.sequence() + "; done = 1; progress: " + r.choice(["skip", "false"])
+        else:
+            options = [self.sequence() for _ in range(r.choice([1, 1, 2]))]
+            if sum("else" in option.split(";")[0] for option in options) > 1:  # two else at one location are refused
+                options[0] = "skip; " + options[0]
+            body = "do %s od" % " ".join(":: " + option for option in options)
+        provided = " provided (%s)" % r.choice(["!h", "g || !h", "!done"]) if r.random() < 0.1 else ""
+        return "active proctype P%d()%s { bit x, y; byte a[2]; %s }\n" % (number, provided, body)
+
+    def questions(self):
+        yield "safety", ["--no-deadlock"]
+        yield "all errors", ["--keep-going", "--order", self.r.choice(["bfs", "dfs"])]
+        for fairness in FAIRNESS:
+            how = ["--fairness", fairness]
+            if fairness == "none":
+                how = ["--cycles", self.r.choice(["ndfs", "scc", "owcty"])]
+            yield "ltl " + fairness, ["--ltl", self.formula, *how]
+            yield "progress " + fairness, ["--property", "progress", *how]
+
+
+def ask(cairn, path, words):
+    """(what must not depend on the reduction, stored states); raises if there is no complete answer."""
+    done = subprocess.run([cairn, "check", path, "--compiler", "tcc", "--trail", os.devnull, "--json", "-", *words],
+                          capture_output=True, text=True, timeout=120, check=False)
+    if done.returncode not in (0, 1, 3) or "internal error" in done.stderr:
+        raise RuntimeError("status %d: %s" % (done.returncode, done.stderr[-400:]))
+    answer = json.loads(done.stdout)
+    if answer["limit"]:
+        raise RuntimeError(answer["limit"])
+    facts = [answer["verdict"]]
+    if "--keep-going" in words:
+        facts += [answer["deadlocks"] > 0, sorted((u["line"], u["column"]) for u in answer["unreached"])]
+    return facts, answer["states"]["stored"]
+
+
+def compare(args, seed):
+    model, wrong, seen = Model(seed), [], collections.Counter()
+    other = ["--check", "merge"] if args.facts else ["--reduce", args.reduce]
+    with tempfile.NamedTemporaryFile("w", suffix=".pml") as file:
+        file.write(model.text)
+        file.flush()
+        for name, words in model.questions():
+            try:
+                plain, states = ask(args.cairn, file.name, words)
+                reduced, fewer = ask(args.cairn, file.name, words + other)
+            except (RuntimeError, subprocess.TimeoutExpired) as problem:
+                wrong.append("%s %s: %s" % (name, words, problem))
+                continue
+            seen[name, plain[0]] += 1
+            seen[name, "reduced"] += fewer < states
+            if plain != reduced:
+                wrong.append("%s %s: %s, not %s" % (name, words, reduced, plain))
+    return seed, wrong, seen
+
+
+def main():
+    parser = argparse.ArgumentParser()
+    parser.add_argument("--cairn", default="build/cairn")
+    parser.add_argument("--count", type=int, default=300)
+    parser.add_argument("--first", type=int, default=1)
+    parser.add_argument("--jobs", type=int, default=2)
+    parser.add_argument("--reduce", default="auto")
+    parser.add_argument("--facts", action="store_true")
+    parser.add_argument("--show", type=int)
+    args = parser.parse_args()
+    if args.show is not None:
+        print(Model(args.show).text, end="")
+        return 0
+    passed, failed, total = 0, 0, collections.Counter()
+    with concurrent.futures.ThreadPoolExecutor(args.jobs) as pool:
+        for seed, wrong, seen in pool.map(lambda s: compare(args, s), range(args.first, args.first + args.count)):
+            total += seen
+            passed += not wrong
+            failed += bool(wrong)
+            for sentence in wrong:
+                print("FAILED: seed %d: %s" % (seed, sentence), flush=True)
+    needed = ["verified", "violated"] + ([] if args.facts else ["reduced"])
+    for name, _ in Model(0).questions():
+        print("%-16s %s" % (name, ", ".join("%d %s" % (total[name, k], k) for k in needed + ["inconclusive"])))
+        if args.count >= 50 and not all(total[name, kind] for kind in needed):
+            print("FAILED: the sample is one-sided for " + name)
+            failed += 1
+    print("%d passed, %d failed" % (passed, failed))
+    return 1 if failed or not passed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
