@@ -15,7 +15,7 @@
  *   - The successors of a state come in ascending order of their actions.
  *
  * A crash within the model (an access out of bounds, a division by zero, abort()) is an error
- * of the model, with the way that led there. See docs/c.md.
+ * of the model, with the way that led there. See docs/reference/c.md.
  */
 #ifndef CAIRN_MODEL_H
 #define CAIRN_MODEL_H

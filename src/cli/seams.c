@@ -49,7 +49,7 @@ static bool store_value(uint32_t i, struct seams_value *v) {
     snprintf(v->form, sizeof v->form, "%s[:WORD+...]", kind->name);
     snprintf(v->argument, sizeof v->argument,
              "WORD: cache=N, anchors=N, shorten, numbers, forward, backward, actions; "
-             "docs/comback.md");
+             "docs/methods/comback.md");
   }
   if (kind->most > 0)
     snprintf(v->argument, sizeof v->argument, "N: %s, %u to %u%s", kind->parameter, kind->least,

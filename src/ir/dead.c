@@ -12,8 +12,8 @@
  * bit per variable and location of a template. Arrays count as a whole, and writing an element
  * is no reason to forget the others. Only variables that nobody else names are looked at,
  * neither other processes nor properties, claims or measures: those of the process itself, and
- * globals that are named by one process only, which lives once. docs/dead-variables.md has it
- * construct by construct.
+ * globals that are named by one process only, which lives once. docs/methods/dead-variables.md
+ * has it construct by construct.
  */
 #include "ir/dead.h"
 

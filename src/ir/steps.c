@@ -10,7 +10,7 @@
  * waits for one leaves a mark.
  *
  * A step whose guard begins with `timeout` is enabled only where nothing else is. Read
- * docs/por.md for what is made of this.
+ * docs/methods/por.md for what is made of this.
  */
 #include "ir/atomic.h"
 #include "ir/guards.h"

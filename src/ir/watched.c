@@ -1,6 +1,6 @@
 /* watched.c - what conditions of states look at: the properties, and the atoms of claims.
  *
- * A step that conflicts with none of that changes none of their values (docs/por.md).
+ * A step that conflicts with none of that changes none of their values (docs/methods/por.md).
  */
 #include "ir/watched.h"
 

@@ -328,7 +328,8 @@ static bool wants_memory(const struct outcome *run) {
   return limit == SEARCH_MEMORY || (limit == SEARCH_TREE && !sized);
 }
 
-/* Ways to forget are in the order in which they helped where it was measured: docs/caching.md.
+/* Ways to forget are in the order in which they helped where it was measured:
+ * docs/benchmarks/forgetting.md.
  */
 static void print_advice(const struct outcome *run, FILE *out) {
   const struct search_result *r = run->result;

@@ -79,7 +79,8 @@ static inline bool rules_keeps_bits(const struct store_kind *store) {
 }
 
 /* A reduction by the path that counts only on what was fired on it, beside forgetting that
- * leaves the order as it is: the proof goes by visits, and holds (docs/por.md). */
+ * leaves the order as it is: the proof goes by visits, and holds (docs/methods/reductions.md).
+ */
 static inline bool rules_sleeps_in_cache(const struct reduction_kind *kind, uint32_t parameter,
                                          const struct forget_kind *forget) {
   return (kind->traits & REDUCTION_BESIDE) && reduction_may_lose(kind, parameter) &&

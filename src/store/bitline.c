@@ -3,7 +3,7 @@
  * As bitstate.c, but the first piece of the hash chooses a line of 64 bytes, further pieces
  * of nine bits the bits in it (Putze, Sanders and Singler, "Cache-, hash- and
  * space-efficient Bloom filters", 2007): one miss per state instead of k. Lines do not
- * fill evenly, which costs coverage: docs/stores.md has both measured.
+ * fill evenly, which costs coverage: docs/benchmarks/stores.md has both measured.
  *
  * The estimate (bits/table.h): the mean, over all lines, of the probability that k pieces find
  * bits set. Where states come from another store that gives memory back, the table grows as

@@ -9,8 +9,8 @@
  *
  * The estimate: a state not stored before is taken for old with the probability p =
  * entries / 2^width, if the hash is uniform. So to each state that was stored belong
- * p / (1 - p) expected ones that were not (docs/estimates.md). Values that become one when
- * bits are given up cost no state: both were expanded.
+ * p / (1 - p) expected ones that were not (docs/methods/estimates.md). Values that become one
+ * when bits are given up cost no state: both were expanded.
  */
 #include "store/store.h"
 #include "store/values/values.h"

@@ -10,7 +10,7 @@
  * Two steps of different processes conflict if they touch an item in ways that do not go
  * together (TS_TOUCH_CONFLICTS). Steps of one process always depend on each other.
  *
- * How these facts are used, and why that is sound: docs/por.md.
+ * How these facts are used, and why that is sound: docs/methods/por.md.
  */
 #ifndef CAIRN_TS_CONTROL_H
 #define CAIRN_TS_CONTROL_H

@@ -6,9 +6,9 @@
  *
  * No event may be put off permanently. Whether one is must not depend on the state of the
  * claim, for then a run that the claim accepts might not be among those that are left
- * (docs/por.md). So it is decided before the search: each process leaves out nothing where it
- * goes back, to a location that does not come later, or starts another process. (Kurshan,
- * Levin, Minea, Peled and Yenigün, "Static partial order reduction", TACAS 1998.)
+ * (docs/methods/por.md). So it is decided before the search: each process leaves out nothing
+ * where it goes back, to a location that does not come later, or starts another process.
+ * (Kurshan, Levin, Minea, Peled and Yenigün, "Static partial order reduction", TACAS 1998.)
  */
 #include "ts/product_shape.h"
 

@@ -7,7 +7,7 @@ obvious way: expressions become Python text over a list of numbers, a state is
 a tuple, the set of states is a dictionary. Used by tests/models/run.py and
 tests/oracle/random_dve.py, or by hand: dve.py MODEL.
 
-Where the language leaves room, docs/dve.md decides:
+Where the language leaves room, docs/reference/dve.md decides:
   - a handshake looks at guards where both partners stand ready, the sender's
     first; it evaluates all sent values, then assigns them, then the receiver
     moves and does its effects, then the sender;

@@ -1,6 +1,6 @@
 /* dve.c - the DVE language: the models of DiVinE 2 and of the BEEM set.
  *
- * What is taken and where tools differ is said in docs/dve.md. The front end is
+ * What is taken and where tools differ is said in docs/reference/dve.md. The front end is
  * three steps: text to tokens to a tree (lexer.c, parse_*.c), and from there to
  * the checked model (lower*.c). A step with errors is the last one, so that no
  * message is about something that is only half known.

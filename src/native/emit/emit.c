@@ -253,6 +253,8 @@ static void print_all(struct emit *e, struct text *out) {
   if (e->has_frames)
     emit_machine_head(e, out);
   emit_embedded(out, e->has_frames ? emit_machine_text : emit_plain_text, e->helpers);
+  if (e->has_frames)
+    emit_embedded(out, emit_rendezvous_text, e->helpers);
   text_puts(out, "\n");
   print_offsets(out, e->model);
   text_add(out, e->tables.at, e->tables.length);

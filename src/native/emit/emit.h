@@ -131,8 +131,9 @@ struct emit {
   uint32_t n_tables;
 };
 
-/* The texts of ts/abi.h, common.inc, plain.inc and machine.inc. */
-extern const char emit_abi_text[], emit_common_text[], emit_plain_text[], emit_machine_text[];
+/* The texts of ts/abi.h and of the .inc files. */
+extern const char emit_abi_text[], emit_common_text[], emit_plain_text[], emit_machine_text[],
+    emit_rendezvous_text[];
 
 /* ---- embedded.c --------------------------------------------------------- */
 

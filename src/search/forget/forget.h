@@ -10,8 +10,8 @@
  * go on as the first sort (FORGET_DROPS).
  *
  * Every state is visited, and the search ends: the arguments are in the implementations and in
- * docs/caching.md, docs/sweep-line.md and docs/pseudo-root.md. The store must be exact, able to
- * remove states and to give them back.
+ * docs/methods/caching.md, docs/methods/sweep-line.md and docs/methods/pseudo-root.md. The
+ * store must be exact, able to remove states and to give them back.
  */
 #ifndef CAIRN_SEARCH_FORGET_FORGET_H
 #define CAIRN_SEARCH_FORGET_FORGET_H

@@ -3,8 +3,8 @@
  * It completes the counter of each closed state that waits for its event alone, and that state
  * goes. It goes itself if its own counter is 0. And each successor that is not stored takes
  * room. By completed counters alone the search runs ahead and opens more than it lets go
- * (docs/pseudo-root.md), so the gain is GOES for each state that goes, less COMES for each that
- * comes.
+ * (docs/methods/pseudo-root.md), so the gain is GOES for each state that goes, less COMES for
+ * each that comes.
  *
  * The gain is found from its successors when a state is new. Later it only rises: when its
  * counter comes to 0, when another state stores one of its successors, and when a closed one

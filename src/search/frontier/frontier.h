@@ -93,7 +93,7 @@ struct frontier_kind {
   const char *name, *summary;
   unsigned traits;
   const char *strategy;  /* which states are forgotten first where the user does not say, as
-                          * measured (docs/caching.md); NULL: STRATEGY_DEFAULT */
+                          * measured (docs/benchmarks/forgetting.md); NULL: STRATEGY_DEFAULT */
   const char *argument;  /* what follows the name and a colon: "W"; NULL: nothing does */
   uint32_t n_parameters; /* numbers after the colon: exactly that many */
 

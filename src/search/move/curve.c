@@ -7,8 +7,8 @@
  * (parts that are seen again) goes on as the power of the number of states that it was over the
  * last two doublings. So does all of a store without such an index, the nodes of an automaton.
  *
- * How far off each way is was measured on 35 models (docs/estimates.md): for each doubling that
- * was not seen nine in ten are within the factors below.
+ * How far off each way is was measured on 35 models (docs/benchmarks/stores.md): for each
+ * doubling that was not seen nine in ten are within the factors below.
  */
 #include "search/move/curve.h"
 

@@ -2,8 +2,8 @@
  *
  * For a move the first states found are put into an empty store of each kind, and its growth is
  * extended to all of them (curve.h). When memory has run out, pilots search for them again
- * (pilot.c). docs/estimates.md compares estimates with what stores took; bench/estimates.py
- * does that.
+ * (pilot.c). docs/benchmarks/stores.md compares estimates with what stores took;
+ * bench/estimates.py does that.
  */
 #include "search/move/estimate.h"
 #include "search/engine.h"

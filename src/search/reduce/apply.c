@@ -9,7 +9,8 @@
 #include <string.h>
 
 /* Whether what is put off may matter: not where there is nothing to find but deadlocks. What
- * is chosen in a product, chosen it must be for every state of the claim (docs/por.md). */
+ * is chosen in a product, chosen it must be for every state of the claim (docs/methods/por.md).
+ */
 static bool may_ignore(const struct worker *w) {
   const struct ts_shape *shape = w->search->shape;
   return !w->chooses_same &&

@@ -8,8 +8,8 @@
  *     that is there with a state fired in full on it or after it, for the stack leads there;
  *   - otherwise one that is not expanded yet, for it will be expanded later: it is not in the
  *     store, or is known to be open there; or one that is known to lead on (onward.h).
- * Why that is enough, also where states are forgotten, is said in docs/por.md. Deadlocks are
- * found without it, so a model that can have no other error does without.
+ * Why that is enough, also where states are forgotten, is said in docs/methods/por.md.
+ * Deadlocks are found without it, so a model that can have no other error does without.
  */
 #include "search/fire.h"
 #include "search/tree/tree.h"
@@ -166,7 +166,7 @@ enum { LOOKS_GUESS = 40, LOOKS_CHOICE = 60, LOOKS_EVENT = 30 };
 /* ---- firing ------------------------------------------------------------------------------ */
 
 /* Whether a grade is tried in this state. In a product, where one is tried, all are: what is
- * left out there must not depend on the claim (docs/por.md). */
+ * left out there must not depend on the claim (docs/methods/por.md). */
 static bool tries(const struct worker *w, enum search_grade grade) {
   if (w->chooses_same)
     return (w->search->options->reduce.without >> grade & 1) == 0;

@@ -3,7 +3,7 @@
  * First, for each item that more than one process touches, and each way to touch it: from which
  * locations can a step be reached that does so? Such a location is found backwards over the
  * steps of its process, and over those that begin the process. A step that waits for all others
- * ends the way: as long as one step is enabled and fired by nobody, it is not (docs/por.md).
+ * ends the way: while one step is enabled and unfired, it is not (docs/methods/por.md).
  *
  * Then the sets of a step are the union of these over what it touches. At the end locations
  * that no set tells apart are made one bit of all sets: often one per process.
@@ -332,10 +332,9 @@ static bool make_row(struct making *m, uint32_t step, enum state state, uint32_t
                      uint32_t *set) {
   const struct ts_control *c = m->control;
   const struct related *r = m->related;
-  bool waits = c->step[step].flags & TS_STEP_WAITS;
-  bool all = state == ENABLED && (waits || (c->step[step].flags & TS_STEP_MAY_WAIT));
+  bool all = state == ENABLED && (c->step[step].flags & (TS_STEP_WAITS | TS_STEP_MAY_WAIT));
   memset(m->row, all ? 0xFF : 0, m->conflict->words * sizeof *m->row);
-  if (!waits) {
+  if (!(c->step[step].flags & TS_STEP_WAITS)) {
     if (r->words == 0)
       add_items(m, step, state);
     else

@@ -5,7 +5,7 @@
  * independent of b and in front of it, for a and then b lead from the parent to the same
  * state. Nothing is kept but the action by which a state was discovered, and of a state that
  * was forgotten and is discovered again, the one of the last time. That no state is missed, in
- * whatever order states are taken and with forgetting: docs/reductions.md.
+ * whatever order states are taken and with forgetting: docs/methods/reductions.md.
  */
 #include "search/reduce/reduce.h"
 

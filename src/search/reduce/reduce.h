@@ -4,7 +4,7 @@
  * search", as values of one seam: each leaves out actions that commute with those before.
  * What is left out follows from how a state was discovered: from the last action alone,
  * or from the whole path, which a reduction then keeps itself, beside the stack of the order.
- * Why states are not lost, and when they may be: docs/reductions.md.
+ * Why states are not lost, and when they may be: docs/methods/reductions.md.
  *
  * A reduction is one file without a header that exports one constant reduction_kind, and a
  * line in kinds.def. Which functions it has follows from its traits (reduce.c).

@@ -1,7 +1,7 @@
 /* related.c - which steps are related to which. See related.h.
  *
  * Steps that wait for all others are left out: they are no part of what may happen as long as
- * an enabled step of a set is not fired (docs/por.md).
+ * an enabled step of a set is not fired (docs/methods/por.md).
  */
 #include "search/reduce/related.h"
 

@@ -1,10 +1,11 @@
 /* streak.h - the states on a depth-first stack since the last one that was fired in full.
  *
  * An event that leads back to one of them closes a cycle on which something may be put off for
- * ever (the stack proviso; docs/por.md). Any other cycle through the stack has a state that was
- * fired in full, so such states are not kept at all: a gap in the depths says where they are.
- * Most streaks are a few states long, and are gone through; only what a streak has beyond
- * its first states is in a table. Hashes are compared, with the consequences of on_stack.h.
+ * ever (the stack proviso; docs/methods/por.md). Any other cycle through the stack has a state
+ * that was fired in full, so such states are not kept at all: a gap in the depths says where
+ * they are. Most streaks are a few states long, and are gone through; only what a streak has
+ * beyond its first states is in a table. Hashes are compared, with the consequences of
+ * on_stack.h.
  */
 #ifndef CAIRN_SEARCH_REDUCE_STREAK_H
 #define CAIRN_SEARCH_REDUCE_STREAK_H

@@ -13,7 +13,7 @@
  * some operations on words for each step in it. Tried from several enabled steps; each set has
  * to have fewer enabled ones than those before. A set into which a step comes that one was
  * tried from before is given up: it would be no better than that one. Why all this is enough,
- * with handshakes too: docs/por.md.
+ * with handshakes too: docs/methods/por.md.
  */
 #include "search/reduce/stubborn.h"
 

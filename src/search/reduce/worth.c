@@ -3,7 +3,7 @@
  * The unit is an event: fired, hashed and looked up, it takes as long as some hundred looks at
  * steps of processes. A state that was left out and stays away takes more with it: all that can
  * be reached only from there. How much more cannot be known; a small number keeps the reduction
- * where it is of use, on the models of docs/por.md.
+ * where it is of use, on the models of docs/benchmarks/reductions.md.
  */
 #include "search/reduce/worth.h"
 

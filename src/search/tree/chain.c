@@ -4,7 +4,7 @@
  * after Behrmann, Larsen and Pelánek, "To store or not to store": a cycle is still detected if
  * of every run of states with a single successor the last is kept. So when the search has left
  * such a chain, its states may be forgotten, although their nodes stay for the way to an error.
- * Why the search still ends: docs/caching.md.
+ * Why the search still ends: docs/methods/caching.md.
  */
 #include "search/tree/inside.h"
 

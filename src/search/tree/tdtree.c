@@ -20,7 +20,7 @@
  * ever would generate each state of it from the one before, so that all of them were in
  * the tree and stored, and the last edge of the cycle would find its target. Two kinds
  * of states may go even so, and their nodes stay without a state: those of chains
- * (docs/caching.md), and those that the sweep-line has passed.
+ * (docs/methods/caching.md), and those that the sweep-line has passed.
  */
 #include "search/tree/tdtree.h"
 

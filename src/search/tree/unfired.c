@@ -8,7 +8,7 @@
  *
  * A state is expanded once, so each event is taken off once at most: as fired, or as one that
  * never will be. A counter is thus never less than the events still to come, and no state is
- * visited twice (docs/pseudo-root.md).
+ * visited twice (docs/methods/pseudo-root.md).
  *
  * Nothing here is saved: an order that gathers rows has none when a checkpoint is written.
  */

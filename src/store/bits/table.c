@@ -3,7 +3,8 @@
 
 enum {
   LINE_BYTES = BITS_LINE / 8,
-  CHOSEN_BITS = 8, /* at most, unless told: from here on lines gain little (docs/stores.md) */
+  CHOSEN_BITS =
+      8, /* at most, unless told: from here on lines gain little (docs/benchmarks/stores.md) */
   ENOUGH = 64 << 20,
   STEP_LINES = (1 << 19) / 64
 };

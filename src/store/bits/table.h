@@ -3,7 +3,7 @@
  * What bitstate and bitline share. The estimate does not go by the formula for a table filled
  * at random, but by how full this one is: a state not seen before is taken for old with a
  * probability p that the kind knows; to each state that was stored belong p / (1 - p)
- * expected ones that were not (docs/estimates.md).
+ * expected ones that were not (docs/methods/estimates.md).
  */
 #ifndef CAIRN_STORE_BITS_TABLE_H
 #define CAIRN_STORE_BITS_TABLE_H

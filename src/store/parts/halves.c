@@ -28,7 +28,7 @@
  * models with thousands of levels (brp, train-gate), whose first states say little, got worse
  * by half.
  *
- * Measured on 20 models and more: docs/stores.md.
+ * Measured on 20 models and more: docs/benchmarks/stores.md.
  */
 #include "store/parts/halves.h"
 

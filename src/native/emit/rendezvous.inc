@@ -1,0 +1,57 @@
+//@ HANDSHAKES
+
+/* Rendezvous in compiled models (native/emit/rendezvous.inc); follows machine.inc. */
+
+static void move_sender(const struct run *run, uint8_t *row) {
+  uint8_t *const at = row + run->sender_at;
+//@ ZEROES
+  for (uint32_t i = 0; i < run->n_zeroes; i++)
+    memset(row + run->zero[i].at, 0, run->zero[i].bytes);
+//@ HANDSHAKES
+  if (run->sender_bytes == 1)
+    *at = (uint8_t)run->sender_to;
+  else if (run->sender_bytes == 2)
+    *(uint16_t *)at = (uint16_t)run->sender_to;
+  else
+    *(uint32_t *)at = run->sender_to;
+}
+
+/* The message in run->value has been sent by process `self`: all that can receive it, of
+ * those whose bit in `who` is set. */
+static NOINLINE uint32_t handshake(struct run *run, const uint8_t *s, uint32_t n, uint32_t self,
+                                   uint64_t changed, uint64_t who) {
+  const uint32_t below = run->top, before = n, any = run->any, base = run->base;
+  uint32_t i = LIVE(s);
+  if (run->probe) { /* a partner is not asked for, and there is no room for what would be sent */
+    run->any = 1;
+    run->partner = 0;
+    run->channel = 0;
+//@ ZEROES
+    run->n_zeroes = 0;
+//@ HANDSHAKES
+    return n;
+  }
+  run->any = 0;
+  run->base = run->step;
+//@ WATCHED
+  {
+    uint8_t *const sent = STACK(HELD);
+    COPY(sent, s);
+    move_sender(run, sent);
+    s = sent;
+  }
+//@ HANDSHAKES
+  while (i-- > 0)
+    if (i != self && ((who >> (i & 63)) & 1))
+      n = receive(run, s, n, i);
+  inherit(run, changed, TS_NONE, below, before, n);
+  run->partner = run->any;
+  run->any |= any;
+  run->base = base;
+  run->channel = 0;
+//@ ZEROES
+  run->n_zeroes = 0;
+//@ HANDSHAKES
+  return n;
+}
+//@
