@@ -138,6 +138,14 @@ static bool skips_ends(const struct outcome *run) {
          !states_were_searched(run);
 }
 
+/* True if the command line gave a formula. */
+static bool has_formula(const struct outcome *run) {
+  for (uint32_t i = 0; i < run->system->n_claims; i++)
+    if (run->system->claim[i].is_asked)
+      return true;
+  return false;
+}
+
 static void add_labels(const struct outcome *run, struct list *list) {
   bool accepts = false, progresses = false;
   for (uint32_t i = 0; i < run->system->n_claims; i++) {
@@ -169,7 +177,8 @@ static void print_unchecked(const struct outcome *run, FILE *out) {
             run->system->has_ends ? "without --no-deadlock" : "--property deadlock");
   }
   if (skips_ends(run))
-    item(&list, "invalid end states (--property safety)");
+    item(&list, has_formula(run) ? "invalid end states (--property safety)"
+                                 : "invalid end states (without --claim)");
   add_claims(run, &list);
   add_labels(run, &list);
   for (uint32_t i = 0; i < run->system->n_unchecked; i++)

@@ -56,7 +56,7 @@ def check_damaged_trails(t):
     bad += [good.replace(b"events 2", b"events 1"), good.replace(b"events 2", b"events 4000000000"),
             good.replace(b"invariant 0", b"deadlock -").replace(b"x < 2", b"x < 1"),
             good.replace(b"error invariant 0", b"error assertion 7"), good.replace(b" after", b" in"),
-            good.replace(b"trail 3", b"trail 4")]
+            good.replace(b"trail 3", b"trail 5")]
     for text in bad:
         t.file("bad.trail", text)
         t.error("trail", "m.dve", "bad.trail", says="bad.trail")
@@ -260,7 +260,7 @@ def check_what_goes_backward(t):
     t.file("claim.dve", BACKWARD.replace("system async;", "process N { state n; init n; accept n; trans n -> n {}; }\nsystem async property N;"))
     assert "yes, but not while a claim is checked: " in t.run("info", "--backward", "claim.dve").stdout
     assert json.loads(t.run("info", "--backward", "--json", "-", "claim.dve").stdout)["backward"]["only_without_claims"]
-    t.error("check", "--forget", "pseudo-root", "claim.dve", says="but not with a claim): ")
+    t.error("check", "--forget", "pseudo-root", "--claim", "N", "claim.dve", says="but not with a claim): ")
     t.run("check", "--forget", "pseudo-root", "--property", "safety", "--max-states", "50", "claim.dve", status=3)
     undone = [a["undone"] for a in info["actions"]]
     assert undone[1] == {"how": "by-trying", "states": 3} and undone[7]["how"] == "limited", undone

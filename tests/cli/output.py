@@ -182,7 +182,8 @@ active proctype P() { accept: do :: x == 0 -> x = 1; ok() :: x == 1 -> progress:
 """)
     labels = "labels 'accept' (--property acceptance), labels 'progress' (--property progress)"
     assert lines_of(t, "m.pml") == ["2 assertions, invalid end states, ltl p, ltl q, model errors", labels]
-    assert lines_of(t, "--claim", "p", "m.pml") == ["2 assertions, ltl p, model errors",
+    assert lines_of(t, "--claim", "p", "m.pml") == ["ltl p",
+                                                    "2 assertions and model errors in states that no claim reaches (--property safety), "
                                                     "invalid end states (without --claim), q (--claim q), " + labels]
     assert lines_of(t, "--property", "safety", "m.pml") == [
         "2 assertions, invalid end states, model errors", "ltl p (--claim p), ltl q (--claim q), " + labels], lines_of(t, "--property", "safety", "m.pml")

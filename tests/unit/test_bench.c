@@ -141,7 +141,7 @@ static void test_tables(void **state) {
                "µµ               1,000  -0.250\n\n");
   expect_table(t, TABLE_TSV, "name\tµs\tx\na|b c \t12345678901\t\nµµ\t999.6\t-0.25\n");
   expect_table(t, TABLE_MARKDOWN,
-               "**T|1**\n\n| name | µs | x |\n|---|---:|---:|\n"
+               "**T\\|1**\n\n| name | µs | x |\n|---|---:|---:|\n"
                "| a\\|b c  | 12,345,678,901 | - |\n| µµ | 1,000 | -0.250 |\n\n");
   expect_table(t, TABLE_JSON,
                "{\n  \"title\": \"T|1\",\n  \"rows\": [\n"
