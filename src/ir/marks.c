@@ -242,3 +242,15 @@ void marks_operation(struct marks *m, const struct ir_channel *c,
   if (m->guard && way == TS_RECEIVE && o->random) /* a message that is sent may be the one */
     m->list.at[m->place[marks_channel(m, c)] - 1].guard |= TS_READ;
 }
+
+const uint32_t *marks_filled(const struct marks *m) {
+  uint32_t *filled = ARENA_ARRAY(m->arena, m->n_items, uint32_t);
+  for (uint32_t i = 0; i < m->n_items; i++)
+    filled[i] = TS_NONE;
+  for (uint32_t i = 0; i < m->model->n_channels; i++) {
+    const struct ir_channel *c = m->model->channel[i];
+    if (c->owner == NULL && c->capacity > 0)
+      filled[marks_channel(m, c)] = c->count_slot;
+  }
+  return filled;
+}

@@ -109,4 +109,7 @@ void marks_grant(struct marks *, const struct ir_channel *, unsigned way);
 /* An operation on this channel, as it is done or asked about now. */
 void marks_operation(struct marks *, const struct ir_channel *, const struct ir_operation *);
 
+/* For ts_control.filled: by item, the slot that counts the messages of a global channel. */
+const uint32_t *marks_filled(const struct marks *);
+
 #endif

@@ -86,7 +86,7 @@ static bool is_noticed(const struct merge *m, const struct ts_touch *t) {
 static bool is_quiet_there(const struct merge *m, uint32_t location) {
   const struct ts_control *c = m->control;
   for (uint32_t s = c->first_step[location]; s < c->first_step[location + 1]; s++) {
-    if ((c->step[s].flags & ~(unsigned)TS_STEP_MAY_WAIT) != 0 ||
+    if ((c->step[s].flags & ~(unsigned)TS_STEP_GLOBAL) != 0 ||
         c->starts.start[s] != c->starts.start[s + 1])
       return false;
     for (uint32_t i = c->first_touch[s]; i < c->first_touch[s + 1]; i++)

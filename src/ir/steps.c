@@ -339,7 +339,7 @@ static void touch_step(struct steps *s, const struct ir_edge *e) {
   marks_take(m);
   /* A step that never ends has no event, so whatever it touches may enable it. */
   for (uint32_t i = 0; s->endless[p->index][e->from] && i < m->list.n; i++)
-    m->list.at[i].guard |= m->list.at[i].ways & (uint16_t)~TS_LEAVE;
+    m->list.at[i].guard |= m->list.at[i].ways == TS_LEAVE ? 0 : TS_READ;
 }
 
 /* Every place where an instance of this template may begin. */
@@ -370,8 +370,10 @@ static void seat_starts(struct steps *s, const struct ir_edge *e) {
 
 static unsigned seat_flags(const struct steps *s, const struct ir_edge *e) {
   bool answers = touch_is_rendezvous(&s->seat, e->operation) && !e->operation->is_send;
-  bool asks_all = s->marks.list.at[0].guard & TS_READ; /* the item marks_all() */
-  return (asks_all ? TS_STEP_MAY_WAIT : 0u) | (guards_wait(e) ? TS_STEP_WAITS : 0u) |
+  const struct ir_process *p = s->seat.seat->process;
+  bool global = s->marks.list.at[0].guard & TS_READ; /* the item marks_all() */
+  global |= answers && atomic_continues(p, e) && s->endless[p->index][e->to];
+  return (global ? TS_STEP_GLOBAL : 0u) | (guards_wait(e) ? TS_STEP_WAITS : 0u) |
          (answers ? TS_STEP_PART : 0u) | (e->flags & IR_ENDS ? TS_STEP_ENDS : 0u);
 }
 
@@ -436,18 +438,6 @@ static void seat_rows(const struct steps *s, uint32_t *start, uint32_t *item) {
 
 /* ---- all --------------------------------------------------------------------- */
 
-/* Of channels that are there all the time the number of messages. */
-static void find_counts(struct steps *s) {
-  const struct ir_model *m = s->model;
-  uint32_t *filled = ARENA_ARRAY(m->arena, s->marks.n_items, uint32_t);
-  for (uint32_t i = 0; i < s->marks.n_items; i++)
-    filled[i] = TS_NONE;
-  for (uint32_t i = 0; i < m->n_channels; i++)
-    if (m->channel[i]->owner == NULL && m->channel[i]->capacity > 0)
-      filled[marks_channel(&s->marks, m->channel[i])] = m->channel[i]->count_slot;
-  s->control->filled = filled;
-}
-
 static void make_rows(struct steps *s, const struct ir_actions *actions) {
   uint32_t n = 0;
   for (uint32_t a = 0; a < actions->n; a++)
@@ -477,7 +467,7 @@ void ir_control(const struct ir_model *m, const struct ir_actions *actions,
   make_rows(&s, actions);
   s.seat.seat = NULL;
   watched_find(&s.seat, &s.marks, s.control);
-  find_counts(&s);
+  s.control->filled = marks_filled(&s.marks);
   struct ts_control *c = s.control;
   c->n_processes = s.n_processes;
   c->n_locations = s.n_locations;

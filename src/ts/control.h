@@ -141,11 +141,13 @@ static inline bool ts_relation_holds(enum ts_term_kind relation, int32_t a, int3
 bool ts_guard_holds(const struct ts_shape *, const struct ts_guard *, const uint8_t *state);
 
 enum ts_step_flag {
-  TS_STEP_WAITS = 1,    /* enabled only where no other kind of step is, of any process */
-  TS_STEP_PART = 2,     /* its events may be known by the action of another process */
-  TS_STEP_ENDS = 4,     /* its process is gone afterwards */
-  TS_STEP_CLOSES = 8,   /* of products: each cycle of states has an event with such a step */
-  TS_STEP_MAY_WAIT = 16 /* may be enabled together with steps that wait, as `g || timeout` is */
+  TS_STEP_WAITS = 1,  /* enabled only where no other kind of step is, of any process */
+  TS_STEP_PART = 2,   /* its events may be known by the action of another process */
+  TS_STEP_ENDS = 4,   /* its process is gone afterwards */
+  TS_STEP_CLOSES = 8, /* of products: each cycle of states has an event with such a step */
+  /* Never in a reduced set. It may be enabled together with steps that wait, as `g || timeout`
+   * is, or its rendezvous may be passed on and move a process a second time. */
+  TS_STEP_GLOBAL = 16
 };
 
 struct ts_step {

@@ -48,6 +48,21 @@ def check_por_keeps_steps_that_others_release(t):
             assert t.check("m.pml", "--reduce", reduce, status=1)["error"]["kind"] == "assertion"
 
 
+def check_por_sees_what_receivers_do(t):
+    """A receive may close a cycle, change a proposition, or be part of an event that its own process began."""
+    head = "chan r = [0] of { bit }; chan s = [0] of { bit }; bit g, h;\n"
+    choice = "if :: h = 1 :: h = 1 fi"
+    for bodies, words in [
+            (["g = 1", "bit x; do :: r!x; x = 0 od", "do :: r?_ od"], ["--ltl", "<> [] !g"]),
+            ([choice, "r!1", "r?g"], ["--invariant", "g || !h", "--no-deadlock"]),
+            ([choice, "r!1; s?g", "atomic { r?_; s!1 }"], ["--invariant", "g || !h", "--no-deadlock"]),
+            ([choice + "; assert(g)", "r!1; s?g", "atomic { r?_; s!1 }"], ["--no-deadlock"]),
+            (["if :: assert(g) :: assert(g) fi", "r!1; s?g", "atomic { r?_; s!1 }"], ["--no-deadlock"])]:
+        t.file("m.pml", head + "".join("active proctype P%d() { %s }\n" % pair for pair in enumerate(bodies)))
+        for reduce in "none", "por:stubborn", "por:alone", "por:chosen", "por", "auto":
+            t.check("m.pml", *words, "--reduce", reduce, status=1)
+
+
 def check_an_assertion_fails_in_an_endless_sequence(t):
     for body in ("assert(x); do :: x = 0 od", "do :: x++; assert(x != 200) od",
                  "if :: skip :: assert(x); do :: x++ od fi"):

@@ -27,7 +27,8 @@ PRIVATE = ["y = x", "x = 1 - x", "skip", "y = 0", "x = 0", "if :: x -> y = 1 :: 
            "if :: x = 0 :: x = 1 fi", "atomic { x = y; y = 0 }", "atomic { do :: x -> x = 0 :: else -> break od }"]
 SHARED = ["g = 1", "g = 0", "g = 1 - g", "h = g", "h = x", "x = g", "g", "!g", "!h"]
 FEATURES = {
-    "rendezvous": ["r!0", "r!x", "r?x", "r?x", "r!1", "r?0", "s!0", "s?y", "atomic { r?x; s!x }"],
+    "rendezvous": ["r!0", "r!x", "r?x", "r?x", "r!1", "r?0", "s!0", "s?y", "atomic { r?x; s!x }", "r?g",
+                   "r!1; s?g", "atomic { r?x; h = x }", "atomic { !h -> r!1 }"],
     "timeout": ["timeout", "timeout", "timeout && !h", "g || timeout"],
     "queue": ["q!x", "q?x", "nempty(q)", "atomic { nfull(q) -> q!0 }"],
     "assertion": ["assert(!g)", "assert(g || !h)", "assert(!done)"],
@@ -114,6 +115,8 @@ def compare(args, seed):
         file.write(model.text)
         file.flush()
         for name, words in model.questions():
+            if "por" in args.reduce and "--fairness" in words:  # refused
+                continue
             try:
                 plain, states = ask(args.cairn, file.name, words)
                 reduced, fewer = ask(args.cairn, file.name, words + other)
@@ -149,7 +152,7 @@ def main():
             for sentence in wrong:
                 print("FAILED: seed %d: %s" % (seed, sentence), flush=True)
     needed = ["verified", "violated"] + ([] if args.facts else ["reduced"])
-    for name, _ in Model(0).questions():
+    for name in dict.fromkeys(name for name, _ in total):
         print("%-16s %s" % (name, ", ".join("%d %s" % (total[name, k], k) for k in needed + ["inconclusive"])))
         if args.count >= 50 and not all(total[name, kind] for kind in needed):
             print("FAILED: the sample is one-sided for " + name)

@@ -332,7 +332,7 @@ static bool make_row(struct making *m, uint32_t step, enum state state, uint32_t
                      uint32_t *set) {
   const struct ts_control *c = m->control;
   const struct related *r = m->related;
-  bool all = state == ENABLED && (c->step[step].flags & (TS_STEP_WAITS | TS_STEP_MAY_WAIT));
+  bool all = state == ENABLED && (c->step[step].flags & (TS_STEP_WAITS | TS_STEP_GLOBAL));
   memset(m->row, all ? 0xFF : 0, m->conflict->words * sizeof *m->row);
   if (!(c->step[step].flags & TS_STEP_WAITS)) {
     if (r->words == 0)

@@ -33,8 +33,9 @@ struct stubborn {
   const struct ts_control *control;
   struct budget *budget;
   uint32_t words;
-  uint64_t *barred; /* steps that no set may have while they are enabled: those that wait for
-                     * all others, and those that change what a property looks at */
+  uint64_t *barred;  /* steps that no set may have while they are enabled: those that wait for
+                      * all others, and those that change what a property looks at */
+  uint64_t *passive; /* receives of a rendezvous: they may fire without counting as enabled */
   /* In a state: */
   const struct stubborn_state *state;
   uint64_t *alive, *enabled, *set; /* steps that can be reached; are enabled; are in the set */
@@ -52,8 +53,8 @@ struct stubborn {
 
 /* ---- memory ---------------------------------------------------------------------------- */
 
-/* Sets of steps: barred, alive, enabled, set, never, and those found. */
-enum { ROWS = 5 + SETS };
+/* Sets of steps: barred, passive, alive, enabled, set, never, and those found. */
+enum { ROWS = 6 + SETS };
 
 static size_t rows_bytes(const struct stubborn *s) {
   return (size_t)ROWS * s->words * sizeof *s->set;
@@ -82,6 +83,9 @@ static void find_barred(struct stubborn *s, const struct conflict *conflict) {
     if ((c->step[i].flags & TS_STEP_WAITS) ||
         bits_test(conflict_set(conflict, conflict->enabled[i]), conflict->watch))
       bits_set(s->barred, i);
+  for (uint32_t i = 0; i < c->n_steps; i++)
+    if (c->step[i].flags & TS_STEP_PART)
+      bits_set(s->passive, i);
 }
 
 struct stubborn *stubborn_open(const struct related *related, const struct conflict *conflict,
@@ -100,7 +104,8 @@ struct stubborn *stubborn_open(const struct related *related, const struct confl
     stubborn_close(s);
     return NULL;
   }
-  s->alive = s->barred + s->words;
+  s->passive = s->barred + s->words;
+  s->alive = s->passive + s->words;
   s->enabled = s->alive + s->words;
   s->set = s->enabled + s->words;
   s->never = s->set + s->words;
@@ -276,7 +281,7 @@ static void look_at(struct stubborn *s) {
       }
   }
   for (uint32_t w = 0; w < s->words; w++)
-    s->never[w] = s->barred[w] & s->enabled[w];
+    s->never[w] = s->barred[w] & (s->enabled[w] | s->passive[w]);
   s->work += state->n_there * (state->is_still ? 1 : s->words);
 }
 
