@@ -12,10 +12,10 @@ import shutil
 import signal
 import subprocess
 import sys
-import time
 import xml.etree.ElementTree
 
 from harness import ENDLESS, LOCKS, ROUND, main
+from readiness import wait_until
 
 SUITE = "set\trepeat\t2\nmodel\tround\tm.dve\nrun\tfull\t--store full\nrun\ttree\t--store tree\n"
 
@@ -90,11 +90,9 @@ def check_bench_interrupted(t):
     t.file("s.tsv", "model\tround\tn.dve\nmodel\tendless\tm.dve\nrun\tdfs\t--order dfs\n")
     for stop in (signal.SIGINT, signal.SIGTERM):
         bench = t.start("bench", "s.tsv", text=True)
-        while not (t.folder / "s.jsonl").exists() or not (t.folder / "s.jsonl").read_text():
-            time.sleep(0.02)
-        time.sleep(0.3)
-        runs = subprocess.run(["ps", "-o", "pid=", "--ppid", str(bench.pid)], capture_output=True,
-                              text=True, check=True).stdout.split()
+        wait_until(bench, lambda: (t.folder / "s.jsonl").exists() and (t.folder / "s.jsonl").read_text())
+        runs = wait_until(bench, lambda: subprocess.run(["pgrep", "-P", str(bench.pid), "-f", "check .*m[.]dve"],
+                                                        capture_output=True, text=True).stdout.split())
         bench.send_signal(stop)
         _, err = bench.communicate(timeout=10)
         assert bench.returncode == 3 and "goes on where it ended" in err, (bench.returncode, err)

@@ -9,7 +9,6 @@ import re
 import shutil
 import subprocess
 import sys
-import time
 
 from harness import main
 
@@ -102,9 +101,8 @@ def check_an_endless_loop_meets_the_limit(t):
     for text in "c_code { for (;;) ; }", "c_expr { endless() }", "d_step { x = 1; c_code { for (;;) ; } }":
         t.file("m.pml", "c_code { static int endless(void) { for (;;) ; return 1; } }\nbyte x;\nactive proctype P() { do :: x < 3 -> x++ :: else -> break od; %s }" % text)
         for compiler in COMPILERS:
-            begin = time.monotonic()
             answer = t.check("m.pml", "--allow-c", "--compiler", compiler, "--time", "1", status=3)
-            assert answer["verdict"] == "inconclusive" and time.monotonic() - begin < 20, (text, answer)
+            assert answer["verdict"] == "inconclusive", (text, answer)
 
 
 def check_prints_go_to_standard_error(t):

@@ -9,9 +9,9 @@ import re
 import signal
 import subprocess
 import sys
-import time
 
 from harness import DIVIDES, ENDLESS, LOCKS, ROUND, main, on_terminal
+from readiness import ignores, is_searching, wait_until
 
 # Three counters: 13 * 11 * 7 states, cycles, and many ways to each.
 
@@ -137,14 +137,17 @@ def check_reductions_are_all_named(t):
 def check_hangup_ends_in_order(t):
     t.file("m.dve", ENDLESS)
     for ignored in [False, True]:
-        process = t.start("check", "--time", "2", "--memory", "2G", "m.dve",
+        process = t.start("check", "--memory", "2G", "m.dve",
                           preexec_fn=lambda how=ignored: signal.signal(signal.SIGHUP, signal.SIG_IGN if how
                                                                        else signal.SIG_DFL))
-        time.sleep(0.7)
+        wait_until(process, lambda: is_searching(process))
+        assert ignores(process, signal.SIGHUP) == ignored
         process.send_signal(signal.SIGHUP)
+        if ignored:
+            process.send_signal(signal.SIGTERM)
         out, _ = process.communicate(timeout=30)
         assert process.returncode == 3, process.returncode
-        assert (b"time limit" if ignored else b"interrupted") in out, out
+        assert b"interrupted" in out, out
 
 
 # ---- progress -----------------------------------------------------------------------------

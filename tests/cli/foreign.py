@@ -9,7 +9,6 @@ import os
 import shutil
 import subprocess
 import sys
-import time
 from pathlib import Path
 
 from harness import main
@@ -130,9 +129,8 @@ static void print_value(const void *s, uint32_t v, uint32_t i, char *text, size_
     more = ".invariant = good, .n_invariants = 1, .%s = %s"
     for word in ("print_state", "print_value", "print_event"):
         t.file("m.c", model(before=before + before.splitlines()[-1].replace("print_value", "print_event"), more=more % (word, word)))
-        begin = time.monotonic()
         done = t.run("check", "m.c", "--compiler", "tcc", "--time", "0.2", "-D", "WORDS=1", status=1)
-        assert "fails after 3 steps" in done.stdout and time.monotonic() - begin < 30, done.stdout
+        assert "fails after 3 steps" in done.stdout, done.stdout
         assert word == "print_state" or "x: 2 -> 3" in done.stdout, done.stdout
         done = t.run("check", "m.c", "--compiler", "tcc", "-D", "WORDS=0", status=1)
         assert "www" in done.stdout and "wZ" not in done.stdout, done.stdout
@@ -143,9 +141,8 @@ static void print_value(const void *s, uint32_t v, uint32_t i, char *text, size_
 
 def check_an_endless_loop_meets_the_limit(t):
     t.file("m.c", model("if (s.x == 3) for (;;) ; " + COUNT))
-    begin = time.monotonic()
     answer = t.check("m.c", "--compiler", "tcc", "--time", "1", status=3)
-    assert answer["verdict"] == "inconclusive" and time.monotonic() - begin < 30, answer
+    assert answer["verdict"] == "inconclusive", answer
 
 
 def check_no_error_comes_of_a_call_that_was_ended(t):

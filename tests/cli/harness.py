@@ -216,4 +216,4 @@ def main(tests):
             finally:
                 t.end()
     print(f"{passed} passed, {failed} failed")
-    return failed > 0
+    return failed > 0 or passed == 0

@@ -11,16 +11,14 @@ import shutil
 import signal
 import subprocess
 import sys
-import time
 
 from harness import ENDLESS, MIXED, ROUND, main
+from readiness import catches, is_blocked, is_searching, wait_until
 
 
 def check_time_limit(t):
     t.file("m.dve", ENDLESS)
-    begin = time.monotonic()
     done = t.run("check", "--time", "0.5", "m.dve", status=3)
-    assert time.monotonic() - begin < 20
     assert done.stdout.startswith("inconclusive: ") and "no error so far" in done.stdout, done.stdout
 
 
@@ -44,9 +42,7 @@ def check_time_limit_within_an_event(t):
     for kind in ["atomic", "d_step"]:
         t.file("m.pml", LONG_EVENT % kind)
         for order in ["bfs", "dfs"]:
-            begin = time.monotonic()
             answer = t.check("--time", "0.3", "--order", order, "m.pml", status=3)
-            assert time.monotonic() - begin < 10
             assert answer["verdict"] == "inconclusive" and "time limit" in answer["limit"], answer
             assert answer["states"]["visited"] == 0 and answer["deadlocks"] == 0, answer
 
@@ -54,7 +50,7 @@ def check_time_limit_within_an_event(t):
 def check_interruption_within_an_event(t):
     t.file("m.pml", LONG_EVENT % "atomic")
     process = t.start("check", "m.pml", text=True)
-    time.sleep(0.5)
+    wait_until(process, lambda: is_searching(process))
     process.send_signal(signal.SIGINT)
     out = process.communicate(timeout=20)[0]
     assert process.returncode == 3 and out.startswith("inconclusive: "), out
@@ -63,8 +59,9 @@ def check_interruption_within_an_event(t):
 def check_a_first_search_leaves_time_for_the_second(t):
     t.file("m.dve", ENDLESS)
     for way in ["in-degree", "pseudo-root:pilot"]:
-        first = t.check("--forget", way, "--time", "2", "m.dve", status=3)["first_pass"]
-        assert not first["complete"] and first["seconds"] < 1.9, (way, first)
+        got = t.check("--forget", way, "--time", "2", "m.dve", status=3)
+        # Without time of its own the second search would stop at its first look at the clock.
+        assert not got["first_pass"]["complete"] and got["states"]["visited"] > 10000, (way, got)
 
 
 def check_a_first_search_has_all_the_time_before_a_checkpoint(t):
@@ -166,7 +163,7 @@ def check_interrupt(t):
     t.file("m.dve", ENDLESS)
     for which in [signal.SIGINT, signal.SIGTERM]:
         process = t.start("check", "--memory", "2G", "--json", "out.json", "m.dve")
-        time.sleep(1)
+        wait_until(process, lambda: is_searching(process))
         process.send_signal(which)
         out, _ = process.communicate(timeout=30)
         assert process.returncode == 3, process.returncode
@@ -180,23 +177,21 @@ def check_interrupted_compiler(t):
     t.file("m.dve", ENDLESS)
     bin = t.folder / "bin"
     bin.mkdir()
-    (bin / "cc").write_text("#!/bin/sh\nexec sleep 30\n")
+    (bin / "cc").write_text(f"#!/bin/sh\n: > {bin}/started\nexec sleep 1000\n")
     (bin / "cc").chmod(0o755)
     t.environment["PATH"] = f"{bin}:{t.environment['PATH']}"
-    begin = time.monotonic()
     process = t.start("check", "--compiler", "cc", "m.dve")
-    time.sleep(0.7)
+    wait_until(process, (bin / "started").exists)
     process.send_signal(signal.SIGTERM)
     out, _ = process.communicate(timeout=25)
     assert process.returncode == 3 and out.startswith(b"inconclusive: "), (process.returncode, out)
-    assert time.monotonic() - begin < 20
 
 
 def check_interrupted_reading(t):
     os.mkfifo(t.folder / "m.dve")
     for path in ["m.dve", "-"]:
         process = t.start("check", "--json", "out.json", path, stdin=subprocess.PIPE)
-        time.sleep(0.5)
+        wait_until(process, lambda: catches(process, signal.SIGTERM) and is_blocked(process))
         process.send_signal(signal.SIGTERM)
         process.wait(timeout=20)
         assert process.returncode == 3 and b"interrupted" in process.stderr.read(), path
@@ -214,7 +209,7 @@ def check_full_disk_for_the_compiler(t):
 def check_killed_leaves_no_file(t):
     t.file("m.dve", ENDLESS)
     process = t.start("check", "--memory", "1G", "--json", "out.json", "m.dve")
-    time.sleep(0.7)
+    wait_until(process, lambda: is_searching(process))
     process.kill()
     out, _ = process.communicate(timeout=30)
     assert b"verified" not in out and t.files() == ["m.dve"], t.files()

@@ -37,6 +37,7 @@ def check_stores_that_may_miss(t):
     assert "for which 64" not in t.run("check", *table, status=3).stdout
     first = t.check(*[word if word != "2" else "1" for word in table], status=3)["estimate"]
     both = t.check(*table, status=3)["estimate"]["runs"]
+    assert first["runs"] == both[:1], (first, both)
     assert both[0]["expected_wrong_matches"] > 1000 * both[1]["expected_wrong_matches"], both
     # Nothing was lossy: once is enough.
     assert t.check("--allow-lossy", "--runs", "5", "m.dve")["verdict"] == "verified"

@@ -5,9 +5,9 @@ import json
 import shlex
 import signal
 import sys
-import time
 
 from harness import ENDLESS, main
+from readiness import wait_until
 
 MODEL = """#ifndef N
 #define N 20
@@ -56,9 +56,7 @@ def result(t, *words):
 
 
 def wait_for(path, process):
-    while not path.exists():
-        assert process.poll() is None, process.communicate()
-        time.sleep(0.01)
+    wait_until(process, path.exists)
 
 
 def check_settings_are_compared_by_effect(t):

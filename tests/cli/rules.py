@@ -71,7 +71,7 @@ def main():
     for says in failed:
         print(says)
     print(f"{len(found)} rules, {len(failed)} failed")
-    return 1 if failed else 0
+    return 1 if failed or not found else 0
 
 
 def run(*words, cwd=None):

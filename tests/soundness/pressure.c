@@ -23,9 +23,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 
-enum { NODES = 12000, SLOW = 10 /* seconds, on a machine however busy */ };
+enum { NODES = 12000, SLOW = 10 /* seconds of CPU time */ };
 
 enum { SEARCH_LIMITS = SEARCH_CYCLE + 1 };
 
@@ -123,11 +124,12 @@ static const char *search_once(const struct ts *ts, const struct given *given,
     return NULL;
   uint64_t before = budget_used_all(budget);
   struct search_result result;
+  const clock_t began = clock();
   search_run(ts, &given->options, budget, &result);
   *limit = result.limit;
   const char *why = judge(&given->options, toy, &result);
   search_result_free(&result);
-  if (why == NULL && result.figures.seconds > SLOW)
+  if (why == NULL && clock() - began > SLOW * CLOCKS_PER_SEC)
     why = "so small a graph took so long";
   if (why == NULL && budget_used_all(budget) != before)
     why = "memory is not given back";

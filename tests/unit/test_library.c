@@ -205,9 +205,17 @@ static int stop_late(void *context, const struct cairn_progress *progress) {
 }
 
 static void *stop_it(void *c) {
-  usleep(100000);
   cairn_stop(c);
   return NULL;
+}
+
+/* A progress report proves that the search is running when the other thread stops it. */
+static int stop_from_thread(void *c, const struct cairn_progress *progress) {
+  (void)progress;
+  pthread_t thread;
+  assert_int_equal(pthread_create(&thread, NULL, stop_it, c), 0);
+  pthread_join(thread, NULL);
+  return 0;
 }
 
 static void test_stops(void **state) {
@@ -217,12 +225,10 @@ static void test_stops(void **state) {
   cairn_on_progress(c, stop_late, &calls);
   assert_int_equal(cairn_run(c), CAIRN_INCONCLUSIVE);
   assert_true(calls > 0);
-  cairn_on_progress(c, NULL, NULL);
-  pthread_t thread;
-  assert_int_equal(pthread_create(&thread, NULL, stop_it, c), 0);
+  cairn_on_progress(c, stop_from_thread, c);
   assert_int_equal(cairn_run(c), CAIRN_INCONCLUSIVE);
   assert_non_null(strstr(cairn_error(c), "interrupted"));
-  pthread_join(thread, NULL);
+  cairn_on_progress(c, NULL, NULL);
   /* Before it begins; and the one after that is not stopped. */
   cairn_stop(c);
   assert_int_equal(cairn_run(c), CAIRN_INCONCLUSIVE);

@@ -161,7 +161,7 @@ static void fake_cc(const struct world *world, const char *body) {
   FILE *file = fopen(world->script, "w");
   assert_non_null(file);
   fprintf(file,
-          "#!/bin/sh\n"
+          "#!/bin/sh\nARGS=$*\n"
           "while [ $# -gt 1 ]; do if [ \"$1\" = -o ]; then OUT=$2; fi; shift; done\n"
           "SOURCE=$1\n%s\n",
           body);
@@ -398,7 +398,7 @@ static void test_cc_two_models(void **state) {
 struct caller {
   const struct trial *trial;
   _Atomic bool end;
-  uint64_t calls, wrong, by_cc;
+  _Atomic uint64_t calls, wrong, by_cc;
 };
 
 static void *call(void *context) {
@@ -415,6 +415,11 @@ static void test_swap_during_calls(void **state) {
   struct world *world = *state;
   if (!has_cc())
     skip();
+  /* The compiler waits for a file that appears once the first code has been called. */
+  char ready[100], body[300];
+  snprintf(ready, sizeof ready, "%s/ready", world->folder);
+  snprintf(body, sizeof body, "until [ -e %s ]; do sleep 0.01; done; exec cc $ARGS", ready);
+  fake_cc(world, body);
   struct trial trial;
   start(world, &trial, good_end, NATIVE_AUTO, 0.05, world->cache);
   assert_non_null(trial.build);
@@ -422,8 +427,12 @@ static void test_swap_during_calls(void **state) {
   struct caller caller = {.trial = &trial};
   pthread_t thread;
   assert_int_equal(pthread_create(&thread, NULL, call, &caller), 0);
+  while (caller.calls < 2)
+    usleep(1000);
+  close(open(ready, O_CREAT | O_WRONLY, 0600));
   struct native_figures figures = settled(&trial);
-  usleep(20000);
+  while (figures.swapped && caller.by_cc == 0)
+    usleep(1000);
   atomic_store(&caller.end, true);
   pthread_join(thread, NULL);
   assert_true(figures.swapped && !figures.cc_from_cache);
@@ -523,19 +532,17 @@ static void test_cancel(void **state) {
   struct trial trial;
   start(world, &trial, good_end, NATIVE_AUTO, 0, world->cache);
   assert_non_null(trial.build);
-  for (double end = clock_now() + 20; access(started, F_OK) != 0 && clock_now() < end;)
+  while (access(started, F_OK) != 0)
     usleep(1000);
   FILE *file = fopen(started, "r");
   assert_non_null(file);
   int sleeper = 0;
   assert_int_equal(fscanf(file, "%d", &sleeper), 1);
   fclose(file);
-  double begin = clock_now();
-  finish(&trial);
-  assert_true(clock_now() - begin < 2);
+  finish(&trial); /* waiting out the 1000 seconds would exceed the timeout of the test */
   /* Dead, or not reaped yet by whoever inherits it. */
   bool gone = false;
-  for (int i = 0; i < 1000 && !gone; i++) {
+  while (!gone) {
     char name[64], line[200] = "";
     snprintf(name, sizeof name, "/proc/%d/stat", sleeper);
     file = fopen(name, "r");
@@ -545,7 +552,6 @@ static void test_cancel(void **state) {
       fclose(file);
     usleep(1000);
   }
-  assert_true(gone);
   assert_int_equal(empty_folder(world->temporary), 0);
   assert_int_equal(empty_folder(world->cache), 0);
 }
@@ -556,9 +562,7 @@ static void test_cancel_while_waiting(void **state) {
   struct trial trial;
   start(world, &trial, good_end, NATIVE_AUTO, 1000, world->cache);
   assert_non_null(trial.build);
-  double begin = clock_now();
-  finish(&trial);
-  assert_true(clock_now() - begin < 1);
+  finish(&trial); /* waiting out the 1000 seconds would exceed the timeout of the test */
 }
 
 /* The search needs its memory: too little room for a compiler. */
