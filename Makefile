@@ -3,7 +3,8 @@
 #   make            build/cairn, optimised
 #   make try        installs what is missing, builds, and shows two models checked
 #   make check      installs what is missing, builds, runs all tests and checkers
-#   make lint       clang-tidy, with its analyzer, on every file that changed since it was clean, or what it includes
+#   make lint       clang-tidy, with its analyzer, on the files affected by changes since the commit in .ci/tidy-base
+#   make lint-base  the same, then records HEAD there
 #   make sanitize   the tests under AddressSanitizer and UndefinedBehaviorSanitizer
 #   make counts     counts of all reference models up to two million states, both compilers, every exact store
 #   make promela    Promela: counts of all reference models, their automata and random models beside Spin
@@ -33,7 +34,7 @@
 PREFIX ?= /usr/local
 FUZZ_SECONDS ?= 30
 
-.PHONY: all try walk check lint estimates checkpoint counts promela nets soundness models mutants budget truth bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-promela bench-cycles sanitize fuzz install uninstall deb clean setup setup-build
+.PHONY: all try walk check check-all lint lint-base estimates checkpoint counts promela nets soundness models mutants budget truth bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-promela bench-cycles sanitize fuzz install uninstall deb clean setup setup-build
 
 all: build/build.ninja
 	@ninja -C build
@@ -60,11 +61,15 @@ try: setup-build
 
 check: setup
 	@test -f build/build.ninja || meson setup build --prefix=$(PREFIX)
-	@tools/check.py build --no-suite tidy
+	@tools/check.py build
 
 lint: setup
-	@test -f build/build.ninja || meson setup build --prefix=$(PREFIX)
-	@tools/check.py build --suite tidy
+	@$(MAKE) --no-print-directory all
+	@tools/lint.py tidy
+
+lint-base: lint
+	@test -z "$$(git status --porcelain)" || { echo "Commit your changes first." >&2; exit 1; }
+	@git rev-parse HEAD >.ci/tidy-base
 
 checkpoint: all
 	@tests/checkpoint/run.py --cairn build/cairn --kills 10 -v
@@ -163,7 +168,7 @@ build-sanitize/build.ninja:
 	  -Db_lundef=false
 
 sanitize: setup build-sanitize/build.ninja
-	@tools/check.py build-sanitize --no-suite structure --no-suite lint --no-suite tidy --no-suite counts --timeout-multiplier 5
+	@tools/check.py build-sanitize --no-suite structure --no-suite lint --no-suite counts --timeout-multiplier 5
 
 fuzz: setup build-sanitize/build.ninja
 	@tools/fuzz.py build-sanitize $(FUZZ_SECONDS)

@@ -1,5 +1,5 @@
 # Suites: unit (one program per module), models, counts and cli (the whole
-# program), structure (what the house looks like), lint (formatting and cppcheck), tidy.
+# program), structure (what the house looks like), lint (formatting, cppcheck, flake8, mypy).
 # The higher `priority`, the earlier a test begins: the longest come first, so that none is left over at the end.
 # Under the sanitizers a test takes three to ten times as long, so those that draw at random, or go through
 # models by their number, take a part of `few` there: without sanitizers they take all, and the part still comes
@@ -38,9 +38,10 @@ foreach name, argument : {'floors': root, 'cycles': build, 'map': root, 'lengths
   test(name + '-selftest', python, args: [tools / name + '.py', '--selftest'], suite: 'structure')
 endforeach
 test('check-selftest', python, args: [tools / 'check.py', '--selftest'], suite: 'structure')
-# clang-tidy reads every file on all cores for minutes: `make lint` and CI have it, `make check` not.
-foreach name, suite : {'format': 'lint', 'cppcheck': 'lint', 'tidy': 'tidy'}
-  test(name, python, args: [tools / 'lint.py', name, root, build], suite: suite, timeout: 900,
-    is_parallel: false)
+# clang-tidy can take minutes, so it is no test: `make lint` runs it.
+foreach name : ['format', 'cppcheck']
+  test(name, python, args: [tools / 'lint.py', name, root, build], suite: 'lint', timeout: 900, priority: 40)
 endforeach
+test('python', python, args: [tools / 'lint_python.py', root], suite: 'lint', timeout: 300)
+test('linters', python, args: files('tools/linters.py'), suite: 'lint', timeout: 300)
 test('mutants', python, args: [tools / 'mutants.py', '--check'], suite: 'structure')

@@ -3,11 +3,15 @@
 
     lint.py format   [SOURCE_ROOT [BUILD_FOLDER]]     . and SOURCE_ROOT/build where not given
     lint.py tidy     [SOURCE_ROOT [BUILD_FOLDER]]
+    lint.py tidy-all [SOURCE_ROOT [BUILD_FOLDER]]
     lint.py cppcheck [SOURCE_ROOT [BUILD_FOLDER]]
 
 Exit 77 (skipped, in Meson's words) where the tool is not installed. clang-tidy is
 slow, so a file found clean is remembered in the user's cache folder by the hash of everything
 that its result depends on: the tool, its command, and the files that it includes.
+
+`tidy` checks the files affected by changes since the commit in .ci/tidy-base, and all files
+if Git does not know that commit or the configuration changed. `tidy-all` always checks all.
 """
 
 import hashlib
@@ -20,7 +24,11 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from changes import WHOLE_FILE, changed_lines
+
 JOBS = os.cpu_count() or 1
+# Outside src/, clang-tidy reports only on lines that are newer than this release.
+EXEMPT_RELEASE = "c9a53667"
 
 
 def c_files(root, kinds=(".c", ".h")):
@@ -91,7 +99,32 @@ def clean_marks():
     return cache
 
 
-def check_tidy(root, build):
+def affected(root, files, included):
+    """The files whose result may differ from that at the last commit known to be clean."""
+    base = (root / ".ci" / "tidy-base").read_text().strip()
+    changed = changed_lines(root, base)
+    if changed is None or root / ".clang-tidy" in changed or root / "meson.build" in changed:
+        print(f"clang-tidy: commit {base} is unknown or has another configuration; checking everything")
+        return files
+    return [file for file in files if any(path in changed for path in included.all(file))]
+
+
+def tidy_scope(root, compiled, included):
+    """The files to check, each with the line ranges to report on; no ranges means all lines."""
+    scope = {file: [] for file in compiled if root / "src" in file.parents}
+    if not scope:
+        sys.exit(f"the build folder compiles no file of {root / 'src'}")
+    new = changed_lines(root, EXEMPT_RELEASE)
+    for file in c_files(root, (".c",)) + sorted((root / "examples").rglob("*.c")):
+        own = [path for path in included.all(file) if path.relative_to(root).parts[0] not in ("src", "include")]
+        lines = [{"name": path.name, "lines": [WHOLE_FILE] if new is None else new[path]}
+                 for path in own if new is None or new.get(path)]
+        if lines and file in own:
+            scope[file] = lines
+    return scope
+
+
+def check_tidy(root, build, everything=False):
     root, build = root.resolve(), build.resolve()
     shared = hashlib.sha256((root / ".clang-tidy").read_bytes())
     shared.update(subprocess.run(["clang-tidy", "--version"], capture_output=True).stdout)
@@ -99,17 +132,21 @@ def check_tidy(root, build):
     commands = json.loads((build / "compile_commands.json").read_text())
     compiled = {(Path(c["directory"]) / c["file"]).resolve(): c["command"] for c in commands}
     included = Included(root)
+    scope = tidy_scope(root, compiled, included)
 
     def check(file):
         key = shared.copy()
-        key.update(compiled[file].replace(str(root), "").encode())
+        key.update((compiled.get(file, "").replace(str(root), "") + json.dumps(scope[file])).encode())
         for path in included.all(file):
             key.update(str(path.relative_to(root)).encode() + b"\0" + included.text(path) + b"\0")
         mark = clean / key.hexdigest()
         if mark.exists():
             return True
+        only = ["--line-filter=" + json.dumps(scope[file])] if scope[file] else []
+        flags = [] if file in compiled else ["--", "-D_GNU_SOURCE", "-Iinclude", "-Isrc"]
         run = subprocess.run(["clang-tidy", "-p", str(build), "--quiet", "--warnings-as-errors=*",
-                              "--extra-arg=-Wno-unknown-warning-option", str(file)],
+                              "--extra-arg=-Wno-unknown-warning-option", "--header-filter=(src|tests|bench)/",
+                              *only, str(file), *flags],
                              cwd=root, capture_output=True, text=True)
         if run.returncode == 0:
             mark.touch()
@@ -117,12 +154,16 @@ def check_tidy(root, build):
         print(run.stdout + ("" if run.stdout else run.stderr), end="", flush=True)
         return False
 
-    inside = sorted(file for file in compiled if root / "src" in file.parents)
+    files = sorted(scope) if everything else affected(root, sorted(scope), included)
+    print(f"clang-tidy: {len(files)} of {len(scope)} files to check", flush=True)
     with ThreadPoolExecutor(JOBS) as pool:
-        return 0 if all(list(pool.map(check, inside))) else 1
+        failed = list(pool.map(check, files)).count(False)
+    print(f"{len(files) - failed} passed, {failed} failed, {len(scope) - len(files)} skipped")
+    return 1 if failed else 0
 
 
 CHECKS = {"format": ("clang-format", check_format), "tidy": ("clang-tidy", check_tidy),
+          "tidy-all": ("clang-tidy", lambda root, build: check_tidy(root, build, everything=True)),
           "cppcheck": ("cppcheck", check_cppcheck)}
 
 
