@@ -8,7 +8,8 @@ Builds first; a build that fails counts as one failure. A folder that was config
 cmocka or libxml2 was missing is configured again, for without them tests are left out. A
 test that reports how many cases it ran (cmocka's lines, or lines "N passed, N failed[, N
 skipped]", of which the last counts) counts as that many, any other as one. One that
-reports a failure has failed, whatever its exit status. How long the build and the tests took is
+reports a failure, or that no case passed, has failed even with exit status 0; a test skips
+itself with status 77. How long the build and the tests took is
 printed, and which tests took longest. The last line printed is
 
     N passed, N failed[, N skipped]
@@ -26,7 +27,7 @@ import time
 from collections import Counter
 from pathlib import Path
 
-SUMMARY = re.compile(r"^(\d+) passed, (\d+) failed(?:, (\d+) skipped)?\s*$", re.MULTILINE)
+SUMMARY = re.compile(r"^(\d+) passed, (\d+) failed(?:, (\d+) skipped)?(?:[,;].*)?\s*$", re.MULTILINE)
 SHOWN = 15  # tests that are named for taking longest
 CMOCKA = re.compile(r"^\[\s+(PASSED|FAILED|SKIPPED)\s+\]\s+(?:\w+:\s+)?(\d+) test\(s\)", re.MULTILINE)
 
@@ -48,7 +49,11 @@ def cases(test):
         return Counter(passed=1)
     if test["result"] != "OK":
         count["failed"] = max(count["failed"], 1)
-    return count if sum(count.values()) else Counter(passed=1)
+    if not count:
+        return Counter(passed=1)
+    if not count["passed"]:
+        count["failed"] = max(count["failed"], 1)
+    return count
 
 
 def find_libraries(build):
@@ -89,7 +94,10 @@ def selftest():
     assert of("FAIL", "3 passed, 0 failed\n") == {"passed": 3, "failed": 1, "skipped": 0}
     assert of("FAIL") == of("TIMEOUT") == of("ERROR") == {"failed": 1}
     assert of("SKIP", "3 passed, 0 failed\n") == {"skipped": 1}
-    assert of("OK", "0 passed, 0 failed, 2 skipped\n")["skipped"] == 2
+    assert of("OK", "0 passed, 0 failed, 2 skipped\n") == {"passed": 0, "failed": 1, "skipped": 2}
+    for nothing in ("0 passed, 0 failed", "0 passed, 0 failed, 0 skipped, 300 left out", "[  PASSED  ] 0 test(s)."):
+        assert of("OK", nothing)["failed"] == 1, nothing
+    assert of("OK", "4 passed, 2 failed, 7 not answered\n") == {"passed": 4, "failed": 2, "skipped": 0}
     assert of("EXPECTEDFAIL", "0 passed, 1 failed\n") == {"passed": 1}
     took = [{"name": "a", "duration": 1.2}, {"name": "b", "duration": 7}]
     assert where_time_went(60.4, 8.6, took) == "build 60 s, tests 9 s; longest: b 7 s, a 1 s"

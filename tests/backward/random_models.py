@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Random small models whose states are all gone backward from, against going forward (back.c).
 
-    random_models.py [--back PROGRAM] [--kind KIND] [--count N] [--seed N] [--work N] [--keep FOLDER] [--seconds N]
+    random_models.py [--back PROGRAM] [--kind KIND] [--count N] [--seed N] [--work N] [--keep FOLDER]
 
 Each seed is a model in DVE or a net; with --kind sync one whose processes move at once, with --kind promela one in Promela.
 Variables are few, because all states over their types are listed: two
@@ -14,7 +14,6 @@ import re
 import subprocess
 import sys
 import tempfile
-import time
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 sys.path.insert(0, os.path.join(ROOT, "tests", "oracle"))
@@ -158,16 +157,13 @@ def main():
     parser.add_argument("--count", type=int, default=60)
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--work", default="4000000")
-    parser.add_argument("--seconds", type=float)
     parser.add_argument("--keep")
     parser.add_argument("--lists", action="store_true", help="compile lists, too")
     args = parser.parse_args()
-    began, status = time.monotonic(), 0
+    status = 0
     with tempfile.TemporaryDirectory() as folder:
         folder = args.keep or folder
         for first in range(args.seed, args.seed + args.count, 100):
-            if args.seconds and time.monotonic() - began > args.seconds:
-                break
             paths = []
             for seed in range(first, min(first + 100, args.seed + args.count)):
                 ending, text = KINDS[args.kind](seed)
@@ -177,7 +173,7 @@ def main():
             status |= subprocess.run([args.back, *(["-l"] if args.lists else []), "-w", args.work, *paths], check=False).returncode
             for path in [] if args.keep else paths:
                 os.unlink(path)
-    return 1 if status else 0
+    return 1 if status or args.count < 1 else 0
 
 
 if __name__ == "__main__":

@@ -159,7 +159,7 @@ def main():
         failed += 1
         print("FAIL: that is more than %d %%" % (100 * GAVE_UP))
     print("%d passed, %d failed, 0 skipped" % (len(runs) - failed, failed))
-    return 1 if failed else 0
+    return 1 if failed or not runs else 0
 
 
 if __name__ == "__main__":

@@ -149,7 +149,7 @@ def main():
             f.write("model\torder\tcompiler\tmoved after\tseconds\tresult\n" + "\n".join(lines) + "\n")
     print("%d models of at most %d states" % (len({r[0] for r in runs}), args.most))
     print("%d passed, %d failed, %d skipped" % (len(runs) - failed, failed, skipped))
-    return 1 if failed else 0
+    return 1 if failed or not runs else 0
 
 
 if __name__ == "__main__":

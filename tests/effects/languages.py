@@ -144,7 +144,7 @@ def main():
             print("%s%s %s with %s: %s" % ("" if fine else "FAIL ", command, words, language, what), flush=True)
     failed = sum(not fine for *_, fine in done)
     print("%d passed, %d failed" % (len(done) - failed, failed))
-    return 1 if failed else 0
+    return 1 if failed or not done else 0
 
 
 if __name__ == "__main__":

@@ -62,7 +62,7 @@ def main():
             failed += 1
             print(f"{path.name}: {formula}\n  {said}, not {verdict}")
     print(f"{len(cases)} formulas, {failed} failed")
-    return 1 if failed else 0
+    return 1 if failed or not cases else 0
 
 
 if __name__ == "__main__":

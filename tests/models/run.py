@@ -354,7 +354,7 @@ def main():
     failed = len(lacks) + sum(len(lines) for _, lines in results) + sum(len(lines) for lines, _ in more) + give_ups(more)
     passed = sum(n for n, _ in results) + sum(not lines for lines, _ in more)
     print("%d passed, %d failed, 0 skipped" % (passed, failed))
-    return 1 if failed else 0
+    return 1 if failed or not passed else 0
 
 
 if __name__ == "__main__":

@@ -267,7 +267,7 @@ def main():
                 print("FAIL random-%d.dve: %s" % (seed, line), flush=True)
     print("%d too large to compare" % skipped)
     print("%d passed, %d failed, 0 skipped" % (passed, failed))
-    return 1 if failed else 0
+    return 1 if failed or not passed else 0
 
 
 if __name__ == "__main__":

@@ -2,13 +2,13 @@
 """Compares counts of Petri nets with the reference table.
 
     counts.py [--cairn PROGRAM] [--least STATES] [--most STATES] [--orders bfs,dfs]
-              [--stores full,tree] [--seconds N] [--memory SIZE] [--jobs N] [--verbose] [NET…]
+              [--stores full,tree] [--memory SIZE] [--jobs N] [--verbose] [NET…]
 
 Every net of reference/pnml.tsv whose number of markings is known: markings, arcs (events),
 markings without successors, the most tokens in a place and in a marking, and the levels of
 breadth-first search, as far as the table has them. Where a place needs more bits than it
-was given, the net is run again as the message says. The largest come last; --seconds is a
-bound on the whole, and says how many it left out. The table and the nets are in the folder
+was given, the net is run again as the message says. The largest come last.
+The table and the nets are in the folder
 CAIRN_SHARED (default ../shared beside the sources); without it everything is skipped, and
 says so.
 """
@@ -21,7 +21,7 @@ import subprocess
 import sys
 
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-from reference import SHARED, arguments, is_over, read_table  # noqa: E402
+from reference import SHARED, arguments, read_table  # noqa: E402
 
 # Where the table counts something else.
 DOT = "the table took the term dot, or the tokens of old notations, for nothing"
@@ -60,9 +60,7 @@ def check(args, path, order, store, bits=None):
 
 
 def run(args, row, order, store):
-    """(verdict, sentence, answer): same, differs or left out."""
-    if is_over(args):
-        return "left out", "", None
+    """(verdict, sentence, answer): same, differs or skipped."""
     if row["file"] in KNOWN:
         return "skipped", KNOWN[row["file"]], None
     path = os.path.join(SHARED, "models", "pnml", row["file"])
@@ -98,7 +96,7 @@ def plan(args):
 
 def main():
     args = arguments("nets", least=0, most=None, orders="bfs", stores="full", memory=None, timeout=600, jobs=1)
-    count = {"same": 0, "differs": 0, "skipped": 0, "left out": 0}
+    count = {"same": 0, "differs": 0, "skipped": 0}
     with concurrent.futures.ThreadPoolExecutor(args.jobs) as pool:
         runs = list(plan(args))
         for (row, order, store), (verdict, why, answer) in zip(runs, pool.map(lambda r: run(args, *r), runs)):
@@ -112,8 +110,8 @@ def main():
                 print("%s %s %s %s: %d events, %.2f s to begin, %.1f M events/s" %
                       (verdict, row["file"], order, store, answer["events"], seconds["parse"],
                        answer["events"] / 1e6 / max(seconds["search"], 1e-6)), flush=True)
-    print("%(same)d passed, %(differs)d failed, %(skipped)d skipped, %(left out)d left out" % count)
-    return 1 if count["differs"] else 0
+    print("%(same)d passed, %(differs)d failed, %(skipped)d skipped" % count)
+    return 1 if count["differs"] or not count["same"] else 0
 
 
 if __name__ == "__main__":

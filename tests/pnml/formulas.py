@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Compares answers to formulas of the Model Checking Contest with the verdicts it agreed on.
 
-    formulas.py [--cairn PROGRAM] [--most STATES] [--seconds N] [--timeout N] [--jobs N] [--verbose] [NET…]
+    formulas.py [--cairn PROGRAM] [--most STATES] [--timeout N] [--jobs N] [--verbose] [NET…]
 
 Every net of reference/mcc-oracle.tsv whose number of markings is known and at most --most:
 all its files of formulas and all questions that have a name, each file in one search.
@@ -16,7 +16,7 @@ import sys
 
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 from counts import wanted  # noqa: E402
-from reference import SHARED, arguments, is_over, read_table  # noqa: E402
+from reference import SHARED, arguments, read_table  # noqa: E402
 
 NAMED = ("ReachabilityDeadlock", "OneSafe", "QuasiLiveness", "StableMarking")
 
@@ -24,9 +24,6 @@ NAMED = ("ReachabilityDeadlock", "OneSafe", "QuasiLiveness", "StableMarking")
 def run(args, instance, path, examination, verdicts):
     """(counts by outcome, sentences)."""
     count, said = {"same": 0, "differs": 0, "not answered": 0, "left out": 0}, []
-    if is_over(args):
-        count["left out"] = len(verdicts)
-        return count, said
     query = examination if examination in NAMED else \
         os.path.join(SHARED, "models", "pnml", "mcc-props", instance, examination + ".xml")
     if examination not in NAMED and not os.path.exists(query):
@@ -81,7 +78,7 @@ def main():
             if args.verbose:
                 print(given[0], given[2], count, flush=True)
     print("%(same)d passed, %(differs)d failed, %(not answered)d not answered, %(left out)d left out" % total)
-    return 1 if total["differs"] else 0
+    return 1 if total["differs"] or not total["same"] else 0
 
 
 if __name__ == "__main__":

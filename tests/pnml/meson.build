@@ -3,8 +3,8 @@
 if xml.found()
   test('random nets', python, args: [files('random_nets.py'), '--cairn', cairn, '--count', (100 / few).to_string()], suite: 'models',
     timeout: 300)
-  test('net counts', python, args: [files('counts.py'), '--cairn', cairn, '--most', '30000', '--seconds', '60'],
+  test('net counts', python, args: [files('counts.py'), '--cairn', cairn, '--most', '30000'],
     suite: 'counts', timeout: 300)
-  test('net formulas', python, args: [files('formulas.py'), '--cairn', cairn, '--most', '2000', '--seconds', '60'],
+  test('net formulas', python, args: [files('formulas.py'), '--cairn', cairn, '--most', '2000'],
     suite: 'counts', timeout: 300)
 endif

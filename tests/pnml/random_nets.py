@@ -330,7 +330,7 @@ def main():
                 print("FAIL seed %d: %s" % (seed - 1, e), flush=True)
             compared += 1
     print("%d nets compared, %d failed; %d others were too large" % (compared, failed, large))
-    return 1 if failed else 0
+    return 1 if failed or not args.count else 0
 
 
 if __name__ == "__main__":

@@ -172,7 +172,7 @@ def main():
                 for line in lines if verdict != "differs" or len(args.models) > 0 else lines[:12]:
                     print("    " + line)
     print(", ".join("%d %s" % (n, verdict) for verdict, n in sorted(count.items())))
-    return 1 if count.get("differs") or count.get("rejected") else 0
+    return 1 if count.get("differs") or count.get("rejected") or not count.get("same") else 0
 
 
 if __name__ == "__main__":

@@ -67,15 +67,13 @@ WAYS += [(order, ["--store", "comback:hash=4+cache=0+anchors=0+backward" + more]
 
 
 def ask(args, path, *extra):
-    """The answer, a sentence, or None: refused, or (said with --verbose) too slow."""
+    """The answer, a sentence, or None if the model is refused."""
     command = [args.cairn, "check", *path.split("\n"), "--spin", "--warn", "no-spin", "--keep-going", "--compiler", "tcc", "--max-states", str(args.most),
                "--trail", os.devnull, "--json", "-", *extra]
     try:
-        p = subprocess.run(command, capture_output=True, text=True, timeout=args.seconds, check=False)
+        p = subprocess.run(command, capture_output=True, text=True, timeout=args.timeout, check=False)
     except subprocess.TimeoutExpired:
-        if args.verbose:
-            print("slow: %s" % " ".join(command), flush=True)
-        return None
+        return "no answer after %d seconds" % args.timeout
     if p.returncode == 2:
         return None
     if p.returncode not in (0, 1, 3) or "{" not in p.stdout:
@@ -129,6 +127,7 @@ def compare(args, path, name, turn=0):
     merged = ask(args, path, *merge)
     if isinstance(merged, dict) and not merged.get("limit"):
         found += differences(args, path, merged, merge, [WAYS[turn // 2 % len(WAYS) if turn % 2 else 0]])[0]
+    found += [answer for answer in (dead, merged) if isinstance(answer, str)]
     if found and args.keep:
         os.makedirs(args.keep, exist_ok=True)
         shutil.copy(path.split("\n")[0], os.path.join(args.keep, "%s.pml" % name))
@@ -185,7 +184,7 @@ def main():
     parser.add_argument("--shared", action="store_true")
     parser.add_argument("--turns", action="store_true")
     parser.add_argument("--most", type=int, default=5000)
-    parser.add_argument("--seconds", type=int, default=120)
+    parser.add_argument("--timeout", type=int, default=120)
     parser.add_argument("--keep")
     parser.add_argument("--verbose", action="store_true")
     args = parser.parse_args()
@@ -203,7 +202,7 @@ def main():
                 print("%s: %s" % (name, sentence))
     print("%s; %d keep a tenth or more of their states for numbers that cannot be told" %
           (", ".join("%d %s" % (n, how) for how, n in count.items()), worst))
-    return 1 if count["failed"] else 77 if count["passed"] == 0 else 0
+    return 1 if count["failed"] or not count["passed"] else 0
 
 
 if __name__ == "__main__":

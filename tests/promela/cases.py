@@ -120,7 +120,7 @@ def main():
             print("FAIL", line)
     failed = sum(len(wrong) for _, wrong in results)
     print("%d passed, %d failed, %d skipped" % (sum(n for n, _ in results), failed, len(rows) - len(chosen)))
-    return 1 if failed else 0
+    return 1 if failed or not any(n for n, _ in results) else 0
 
 
 if __name__ == "__main__":

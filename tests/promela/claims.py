@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Compares claims, labels and non-progress cycles of real Promela models with Spin's own runs.
 
-    claims.py [--cairn PROGRAM] [--most STATES] [--seconds N] [--cycles ndfs,scc,owcty] [--verbose] [MODEL…]
+    claims.py [--cairn PROGRAM] [--most STATES] [--cycles ndfs,scc,owcty] [--verbose] [MODEL…]
 
 Every complete row of reference/promela-spin.tsv in the modes claim, np and accept without reductions: whether there is
 an error, for each engine of cycles; and, where all states were visited, the claim is not made of a formula and
@@ -15,7 +15,7 @@ import sys
 
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 from figures import complaints as contradictions  # noqa: E402
-from reference import SHARED, arguments, is_over, read_table  # noqa: E402
+from reference import SHARED, arguments, read_table  # noqa: E402
 
 
 def words_of(row):
@@ -54,22 +54,20 @@ def main():
     rows = [r for r in read_table("promela-spin.tsv") if r["status"] == "complete" and r["variant"] == "full-o123" and
             (r["mode"].startswith("claim:") or r["mode"] in ("np", "accept")) and int(r["states_stored"]) <= args.most and
             (not args.models or any(m in r["file"] for m in args.models))]
-    passed = failed = skipped = left_out = 0
+    passed = failed = skipped = 0
     for row in sorted(rows, key=lambda r: int(r["states_stored"])):
         for engine in args.cycles.split(","):
             if row["first_error_kind"].startswith("runtime:"):
                 skipped += 1
                 if args.verbose:
                     print("skipped", row["file"], row["mode"], row["first_error_kind"])
-            elif is_over(args):
-                left_out += 1
             else:
                 wrong = complaint(args, row, engine)
                 passed += wrong is None
                 failed += wrong is not None
                 if wrong is not None:
                     print("FAIL", row["file"], row["mode"], row["search"], engine + ":", wrong)
-    print("%d passed, %d failed, %d skipped, %d left out" % (passed, failed, skipped, left_out))
+    print("%d passed, %d failed, %d skipped" % (passed, failed, skipped))
     return 1 if failed or not passed else 0
 
 

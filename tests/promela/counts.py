@@ -1,15 +1,15 @@
 #!/usr/bin/env python3
 """Compares counts of real Promela models with those of Spin.
 
-    counts.py [--cairn PROGRAM] [--least STATES] [--most STATES] [--seconds N] [--orders bfs,dfs]
+    counts.py [--cairn PROGRAM] [--least STATES] [--most STATES] [--orders bfs,dfs]
               [--stores full,tree] [--compilers tcc,cc] [--memory SIZE] [--jobs N] [--verbose] [MODEL…]
 
 Every row of reference/promela-unreduced.tsv: stored states, and transitions (events + 1,
 for Spin counts reaching the initial state), for every order, store and compiler, all
 errors passed over. Where the table of Spin's own runs knows only one kind of error, it must be
 the first one of a depth-first search. Skipped, and named: models
-rows whose run of Spin ended early (kind "runtime: …"), and those of KNOWN below. The largest come last; --seconds
-is a bound on the whole, and says how many it left out. The tables and models are in the
+rows whose run of Spin ended early (kind "runtime: …"), and those of KNOWN below. The largest come last.
+The tables and models are in the
 folder CAIRN_SHARED (default ../shared beside the sources); without it everything is
 skipped, and says so.
 """
@@ -23,7 +23,7 @@ import tempfile
 
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 from figures import complaints as contradictions  # noqa: E402
-from reference import SHARED, arguments, is_over, read_table  # noqa: E402
+from reference import SHARED, arguments, read_table  # noqa: E402
 
 # Where Cairn is right to differ; docs/promela.md says more.
 INDEX = "an index out of range ends the branch; Spin goes on with element 0, and its search ends early"
@@ -38,8 +38,6 @@ def run(args, row, order, store, compiler):
         return "skipped", row["first_error_kind"]
     if row["file"] in KNOWN:
         return "skipped", "known to differ: " + KNOWN[row["file"]]
-    if is_over(args):
-        return "left out", ""
     command = [args.cairn, "check", path, *row["defines"].split(), "--allow-c", "--property", "safety", "--keep-going", "--order", order, "--store", store,
                *(["--memory", args.memory] if args.memory else []), "--compiler", compiler, "--trail", os.devnull, "--json", "-"]
     p = subprocess.run(command, capture_output=True, text=True, errors="replace", timeout=3600)
@@ -78,7 +76,7 @@ def plan(args):
 
 def main():
     args = arguments("models", least=0, most=None, orders="bfs,dfs", stores="auto", compilers="tcc", memory=None, jobs=2)
-    count, named = {"same": 0, "differs": 0, "skipped": 0, "left out": 0}, set()
+    count, named = {"same": 0, "differs": 0, "skipped": 0}, set()
     with tempfile.TemporaryDirectory() as cache, concurrent.futures.ThreadPoolExecutor(args.jobs) as pool:
         os.environ["XDG_CACHE_HOME"] = cache
         runs = list(plan(args))
@@ -93,8 +91,8 @@ def main():
                 print("SKIP %s: %s" % (name, why), flush=True)
             elif args.verbose:
                 print("%s %s %s %s %s" % (verdict, name, order, store, compiler), flush=True)
-    print("%(same)d passed, %(differs)d failed, %(skipped)d skipped, %(left out)d left out" % count)
-    return 1 if count["differs"] else 0
+    print("%(same)d passed, %(differs)d failed, %(skipped)d skipped" % count)
+    return 1 if count["differs"] or not count["same"] else 0
 
 
 if __name__ == "__main__":

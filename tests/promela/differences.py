@@ -114,7 +114,7 @@ def main():
             failed += 1
             print("FAIL %s is not both in differences/ and in docs/promela.md" % name)
     print("%d passed, %d failed" % (len(names) - failed, failed))
-    return 1 if failed else 0
+    return 1 if failed or not names else 0
 
 
 if __name__ == "__main__":

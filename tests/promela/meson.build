@@ -10,12 +10,12 @@ test('promela accept', python, args: [files('accept.py'), promela_read, meson.pr
 promela_dump = executable('promela_dump', 'dump.c', include_directories: include,
   link_with: [lang_lib, base_lib], dependencies: external)
 test('promela counts', python,
-  args: [files('counts.py'), '--cairn', cairn, '--most', '50000', '--seconds', '30'],
+  args: [files('counts.py'), '--cairn', cairn, '--most', '50000'],
   env: unfilled, suite: 'counts', timeout: 600)
 test('promela differences', python, args: [files('differences.py'), '--cairn', cairn, '--spin-every', few == 1 ? '4' : '0'], suite: 'models',
   timeout: 600)
 test('promela claims', python,
-  args: [files('claims.py'), '--cairn', cairn, '--most', '20000', '--seconds', '30'],
+  args: [files('claims.py'), '--cairn', cairn, '--most', '20000'],
   env: unfilled, suite: 'counts', timeout: 600)
 test('promela cases', python, args: [files('cases.py'), '--cairn', cairn, '--cc-every', (3 * few).to_string()], env: unfilled, suite: 'models',
   timeout: 600)
@@ -35,7 +35,7 @@ test('promela merge facts', python, args: [files('random_reduced.py'), '--cairn'
   env: unfilled, suite: 'models', timeout: 600)
 test('promela dead facts', python, args: [files('random_reduced.py'), '--cairn', cairn, '--count', (60 / few).to_string(), '--check', 'dead'],
   env: unfilled, suite: 'models', timeout: 600)
-test('promela reducing', python, args: [files('reducing.py'), '--cairn', cairn, '--most', '3000', '--seconds', '30'],
+test('promela reducing', python, args: [files('reducing.py'), '--cairn', cairn, '--most', '3000'],
   env: unfilled, suite: 'counts', timeout: 600)
 test('promela claims beside spin', python, args: [files('random_claims.py'), '--cairn', cairn, '--count', '25'],
   env: unfilled, suite: 'models', timeout: 1200, priority: 20)

@@ -252,8 +252,8 @@ def compare(args, seed):
             f.write(text)
         try:
             answer = compare_all(args, folder, claim)
-        except random_spin.subprocess.TimeoutExpired:
-            answer = "skipped", "no end"
+        except random_spin.subprocess.TimeoutExpired as late:
+            answer = "differs" if late.cmd[0] == args.cairn else "skipped", str(late)
         if answer[0] == "differs" and args.keep:
             os.makedirs(args.keep, exist_ok=True)
             shutil.copy(path, os.path.join(args.keep, "%d.pml" % seed))

@@ -32,12 +32,12 @@ DEADLOCKS = ("deadlock", "invalid-end-state")
 
 def ask(cairn, path, *extra):
     """The answer, or a sentence."""
-    command = [cairn, "check", path, "--spin", "--warn", "no-spin", "--compiler", "tcc", "--max-states", "20000", "--time", "10", "--trail", os.devnull,
+    command = [cairn, "check", path, "--spin", "--warn", "no-spin", "--compiler", "tcc", "--max-states", "20000", "--trail", os.devnull,
                "--json", "-", *extra]
     try:
-        p = subprocess.run(command, capture_output=True, text=True, timeout=40, check=False)
-    except subprocess.TimeoutExpired:
-        return {"verdict": "rejected"}
+        p = subprocess.run(command, capture_output=True, text=True, timeout=120, check=False)
+    except subprocess.TimeoutExpired as late:
+        return str(late)
     if p.returncode == 2:
         return {"verdict": "rejected"}
     if p.returncode not in (0, 1, 3) or "{" not in p.stdout:

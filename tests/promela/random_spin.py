@@ -165,7 +165,7 @@ def main():
             if verdict == "differs" or args.verbose and sentence:
                 print("%s: seed %d: %s" % (verdict.upper(), seed, sentence), flush=True)
     print("%(same)d passed, %(differs)d failed, %(skipped)d skipped" % count)
-    return 1 if count["differs"] else 0
+    return 1 if count["differs"] or not count["same"] else 0
 
 
 if __name__ == "__main__":

@@ -157,8 +157,8 @@ def main():
                 f.write(text)
             try:
                 verdict, sentence = compare(os.path.abspath(args.cairn), folder, text)
-            except subprocess.TimeoutExpired:
-                verdict, sentence = "skipped", "no end"
+            except subprocess.TimeoutExpired as late:
+                verdict, sentence = "differs" if late.cmd[0] == os.path.abspath(args.cairn) else "skipped", str(late)
             count[verdict] += 1
             if verdict == "differs":
                 print("FAIL seed %d: %s" % (seed, sentence))

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """How many states reductions leave, beside those of Spin's.
 
-    reducing.py [--cairn PROGRAM] [--least STATES] [--most STATES] [--seconds N] [--table FILE] [MODEL…]
+    reducing.py [--cairn PROGRAM] [--least STATES] [--most STATES] [--table FILE] [MODEL…]
 
 Every model of reference/promela-spin.tsv that Spin searched to the end without reduction ("full-o123"),
 with statement merging and dead variables ("full") and with partial order reduction as well ("por"), all
@@ -19,7 +19,7 @@ import sys
 
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 from figures import complaints as contradictions  # noqa: E402
-from reference import SHARED, arguments, is_over, read_table  # noqa: E402
+from reference import SHARED, arguments, read_table  # noqa: E402
 
 WAYS = {"merge": "merge", "dead": "dead", "full": "merge,dead", "por": "por,merge,dead"}
 MOST = {"full": 0.70, "por": 0.24}  # geometric means over all of the models with at least 1,000 states
@@ -66,7 +66,7 @@ def compare(args, rows, faults):
     name = rows["full"]["file"]
     plain = run(args, rows["full"], "none", "--keep-going")
     if isinstance(plain, str) or plain.get("limit"):
-        print("left out:", name, plain if isinstance(plain, str) else plain["limit"])
+        faults.append("%s: %s" % (name, plain if isinstance(plain, str) else plain["limit"]))
         return None
     states = {"none": plain["states"]["stored"]}
     if states["none"] != int(rows["full-o123"]["states_stored"]):
@@ -97,11 +97,9 @@ def main():
     faults, lines, ours, spins, more = [], [], {w: [] for w in WAYS}, {"full": [], "por": []}, []
     left = 0
     for rows in plan(args):
-        if is_over(args):
-            left += 1
-            continue
         states = compare(args, rows, faults)
         if states is None:
+            left += 1
             continue
         line = [rows["full"]["file"], rows["full"]["defs"], str(states["none"])] + [str(states[w]) for w in WAYS]
         for way in WAYS:

@@ -202,7 +202,7 @@ def main():
     for line in wrong:
         print("FAIL", line)
     print("%d passed, %d failed, 0 skipped" % (passed, len(wrong)))
-    return 1 if wrong else 0
+    return 1 if wrong or not passed else 0
 
 
 if __name__ == "__main__":

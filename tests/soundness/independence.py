@@ -36,6 +36,8 @@ def run(faults, cairn, model, *words):
                "--trail", "/dev/null", "--compiler", "tcc", "--property", "safety", *words]
     done = subprocess.run(command, capture_output=True, text=True, timeout=120, check=False)
     answer = json.loads(done.stdout) if done.stdout else {"verdict": "rejected"}
+    if done.returncode not in (0, 1, 2, 3) or (not done.stdout and done.returncode != 2):
+        faults.append(f"{model} {words}: exit status {done.returncode}: {done.stderr.strip()[:400]}")
     if answer["verdict"] != "rejected":
         for complaint in figures.complaints(answer, done.returncode):
             faults.append(f"{model} {words}: {complaint}")

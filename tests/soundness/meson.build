@@ -50,5 +50,5 @@ test('random indices', python, args: [files('random_indices.py'), '--cairn', cai
 # The first seed: soon after it is a model that shows whether an index may be received by the same action.
 test('random indices in Promela', python, args: [files('random_indices.py'), '--cairn', cairn, '--language', 'pml', '--first', '75',
   '--count', (60 / few).to_string()], env: unfilled, suite: 'soundness', timeout: 240, workdir: meson.current_build_dir())
-test('pseudo-root on real models', python, args: [files('once.py'), '--cairn', cairn, '--dve', '1500', '--nets', '20', '--promela', '5', '--seconds', '40'],
+test('pseudo-root on real models', python, args: [files('once.py'), '--cairn', cairn, '--dve', '1500', '--nets', '20', '--promela', '5'],
   env: unfilled, suite: 'soundness', timeout: 240)

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Every way to search, on real models, against the plain search.
 
-    models.py [--cairn PROGRAM] [--dve STATES] [--promela STATES] [--ways N] [--seconds N] [MODEL…]
+    models.py [--cairn PROGRAM] [--dve STATES] [--promela STATES] [--ways N] [MODEL…]
 
 All BEEM models of at most --dve states and all Promela models of at most --promela, each
 searched breadth-first with the full store, and then in every way that orders, stores,
@@ -21,7 +21,6 @@ import os
 import subprocess
 import sys
 import tempfile
-import time
 
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 from figures import complaints as contradictions  # noqa: E402
@@ -145,14 +144,12 @@ def main():
     parser.add_argument("--dve", type=int, default=50000)
     parser.add_argument("--promela", type=int, default=20000)
     parser.add_argument("--ways", type=int, default=0)
-    parser.add_argument("--seconds", type=float)
     parser.add_argument("models", nargs="*")
     args = parser.parse_args()
     args.cairn = os.path.abspath(args.cairn)
     if not os.path.isdir(SHARED):
         print("0 passed, 0 failed, all skipped: no models at " + SHARED)
         return 77
-    end = time.monotonic() + args.seconds if args.seconds else None
     passed = failed = skipped = turn = 0
     refused, gave_up = {}, dict.fromkeys(GAVE_UP, 0)
     with tempfile.TemporaryDirectory() as cache:
@@ -160,10 +157,11 @@ def main():
         for name, model, states in models(args):
             if args.models and not any(m in name for m in args.models):
                 continue
-            if end is not None and time.monotonic() > end:
-                skipped += 1
-                continue
             plain = ask(args, model, ["--order", "bfs", "--store", "full"])
+            if "broken" in plain:
+                failed += 1
+                print("FAIL %s: %s" % (name, plain["broken"]), flush=True)
+                continue
             if "verdict" not in plain or plain["limit"] is not None:
                 skipped += 1
                 continue
@@ -190,7 +188,7 @@ def main():
             failed += 1
             print("FAIL: that is more than %d %%" % (100 * GAVE_UP[how]))
     print("%d passed, %d failed, %d skipped" % (passed, failed, skipped))
-    return 1 if failed else 0
+    return 1 if failed or not passed else 0
 
 
 if __name__ == "__main__":

@@ -2,14 +2,14 @@
 """--forget pseudo-root on real models, against the search that forgets nothing.
 
     once.py [--cairn PROGRAM] [--dve STATES] [--nets N] [--promela N] [--limits] [--orders LIST] [--time SECONDS]
-            [--pilot] [--reduce LIST] [--seconds N] [--table FILE] [MODEL…]
+            [--pilot] [--reduce LIST] [--table FILE] [MODEL…]
 
 All BEEM models of at most --dve states, the --nets smallest nets, and the --promela smallest models in Promela,
 each in every order: the states visited must be exactly those of the full search, each once; events, deadlocks and
 errors must be the same. --limits: then again with room for 50, 30 and 10 % of the most states that were stored;
 a search that ends must have the same verdict and at least as many visits and deadlocks, exactly as many if it did not go
-on as state caching; one that gives up must say why. Searches that take longer than --time (60) are counted as cut short, and what
-the program refuses by its words. --pilot: all with pseudo-root:pilot.
+on as state caching; one that gives up must say why. Searches that take longer than --time (60) fail unless --limits restricts their room. What
+the program refuses is counted by its words. --pilot: all with pseudo-root:pilot.
 --reduce: both searches with these reductions and in the same order (so not in best:pseudo-root);
 with por take orders other than bfs and dfs, which choose
 otherwise where nothing is forgotten. --table adds a line for each search. Without the reference models (CAIRN_SHARED) all is
@@ -19,7 +19,6 @@ import argparse
 import collections
 import os
 import sys
-import time
 
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import models as reference  # noqa: E402
@@ -79,8 +78,8 @@ class Run:
             wrong = [got["broken"]]
         elif got["limit"] is not None:
             cut = "time" in got["limit"]
-            wrong = [] if got["verdict"] == "inconclusive" and (cut or size) else ["%s: %s" % (got["verdict"], got["limit"])]
-            if plain["errors"] and got["verdict"] == "violated" and (cut or size):
+            wrong = [] if got["verdict"] == "inconclusive" and size else ["%s: %s" % (got["verdict"], got["limit"])]
+            if plain["errors"] and got["verdict"] == "violated" and size:
                 wrong = []
             key += ", cut short" if cut else ", gave up"
         else:
@@ -122,7 +121,6 @@ def main():
     parser.add_argument("--pilot", action="store_true")
     parser.add_argument("--reduce")
     parser.add_argument("--time", type=int, default=60)
-    parser.add_argument("--seconds", type=float)
     parser.add_argument("--table")
     parser.add_argument("models", nargs="*")
     args = parser.parse_args()
@@ -130,12 +128,9 @@ def main():
     if not os.path.isdir(SHARED):
         print("skipped: no models at " + SHARED)
         return 77
-    run, end = Run(args), time.monotonic() + args.seconds if args.seconds else None
+    run = Run(args)
     for name, words in chosen(args):
-        if end is not None and time.monotonic() > end:
-            run.count["models left out"] += 1
-        else:
-            run.model(name, words + (["--reduce", args.reduce] if args.reduce else []))
+        run.model(name, words + (["--reduce", args.reduce] if args.reduce else []))
     for message, n in run.refused.items():
         print("refused %d times: %s" % (n, message))
     print(", ".join("%d %s" % (n, what) for what, n in sorted(run.count.items())))

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """A reduction keeps deadlocks, errors, and which statements are reached.
 
-    por.py [--cairn PROGRAM] [--reduce NAMES] [--most STATES] [--seconds N] [--table FILE] [--turns] [MODEL|FOLDER…]
+    por.py [--cairn PROGRAM] [--reduce NAMES] [--most STATES] [--table FILE] [--turns] [MODEL|FOLDER…]
 
 Each model is searched plainly and with --reduce NAMES (por) in all WAYS: the verdict, the number of deadlocks,
 whether there are errors that are no deadlocks, and the statements that are never reached must be the
@@ -16,7 +16,6 @@ import os
 import shlex
 import subprocess
 import sys
-import time
 
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 import figures  # noqa: E402
@@ -40,6 +39,8 @@ def run(faults, cairn, words, *more):
                *more]
     done = subprocess.run(command, capture_output=True, text=True, timeout=200, check=False)
     answer = json.loads(done.stdout) if done.stdout else {"verdict": "rejected"}
+    if done.returncode not in (0, 1, 2, 3) or (not done.stdout and done.returncode != 2) or "time limit" in (answer.get("limit") or ""):
+        faults.append(f"{words} {more}: crash or timeout, exit status {done.returncode}: {done.stderr.strip()[:400]}")
     if answer["verdict"] == "rejected" or answer.get("limit"):
         return None
     for complaint in figures.complaints(answer, done.returncode):
@@ -88,7 +89,6 @@ def main():
     parser.add_argument("--cairn", default="build/cairn")
     parser.add_argument("--reduce", default="por")
     parser.add_argument("--most", type=int)
-    parser.add_argument("--seconds", type=float)
     parser.add_argument("--table")
     parser.add_argument("--turns", action="store_true")
     parser.add_argument("models", nargs="*")
@@ -96,11 +96,9 @@ def main():
     if args.most is not None and not os.path.isdir(reference.SHARED):
         print("skipped: no reference models at", reference.SHARED)
         return 77
-    faults, tested, searches, smaller, lines, began = Faults(), 0, 0, 0, [], time.time()
+    faults, tested, searches, smaller, lines = Faults(), 0, 0, 0, []
     exact = "dead" not in args.reduce
     for words in chosen(args):
-        if args.seconds and time.time() - began > args.seconds:
-            break
         words = [*words, *options_of(words[0]), "--property", "safety"]
         plain = run(faults, args.cairn, words, "--keep-going")
         if plain is None:

@@ -70,4 +70,4 @@ def main(make, try_one, enough, languages=None):
             print("seed %d: %s" % (seed, wrong), flush=True)
         all_states = [a + b for a, b in zip(all_states, states)]
     print("%d models, %d failed; %d states, %d with reduction" % (args.count, failed, *all_states))
-    return failed > 0 or (args.count >= enough and all_states[1] >= all_states[0])
+    return failed > 0 or not all_states[0] or (args.count >= enough and all_states[1] >= all_states[0])

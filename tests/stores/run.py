@@ -89,7 +89,7 @@ def main():
     for line in wrong:
         print("FAIL " + line)
     print("%d models, %s: %d differences" % (len(models), ", ".join(names), len(wrong)))
-    return 1 if wrong else 0
+    return 1 if wrong or not runs else 0
 
 
 if __name__ == "__main__":

@@ -311,7 +311,7 @@ def main():
     for outcome, n in count.most_common():
         print("%6d %s" % (n, outcome))
     print("%d passed, %d failed" % (args.n - failed, failed))
-    return 1 if failed else 0
+    return 1 if failed or not args.n else 0
 
 
 if __name__ == "__main__":
