@@ -2,7 +2,8 @@
 #
 #   make            build/cairn, optimised
 #   make try        installs what is missing, builds, and shows two models checked
-#   make check      installs what is missing, builds, runs all tests and checkers
+#   make check      installs what is missing, builds, runs the tests and checkers
+#   make check-all  what CI runs and what it leaves out: long tests, clang-tidy on every file, more fuzzing
 #   make lint       clang-tidy, with its analyzer, on the files affected by changes since the commit in .ci/tidy-base
 #   make lint-base  the same, then records HEAD there
 #   make sanitize   the tests under AddressSanitizer and UndefinedBehaviorSanitizer
@@ -33,6 +34,7 @@
 
 PREFIX ?= /usr/local
 FUZZ_SECONDS ?= 30
+SANITIZED_TESTS = tools/check.py build-sanitize --no-suite structure --no-suite lint --no-suite counts --timeout-multiplier 5
 
 .PHONY: all try walk check check-all lint lint-base estimates checkpoint counts promela nets soundness models mutants budget truth bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-promela bench-cycles sanitize fuzz install uninstall deb clean setup setup-build
 
@@ -61,7 +63,14 @@ try: setup-build
 
 check: setup
 	@test -f build/build.ninja || meson setup build --prefix=$(PREFIX)
+	@tools/check.py build --no-suite long
+
+check-all: setup
+	@$(MAKE) --no-print-directory all build-sanitize/build.ninja
 	@tools/check.py build
+	@tools/lint.py tidy-all
+	@$(SANITIZED_TESTS)
+	@tools/fuzz.py build-sanitize $(FUZZ_SECONDS)
 
 lint: setup
 	@$(MAKE) --no-print-directory all
@@ -168,7 +177,7 @@ build-sanitize/build.ninja:
 	  -Db_lundef=false
 
 sanitize: setup build-sanitize/build.ninja
-	@tools/check.py build-sanitize --no-suite structure --no-suite lint --no-suite counts --timeout-multiplier 5
+	@$(SANITIZED_TESTS) --no-suite long --no-suite release
 
 fuzz: setup build-sanitize/build.ninja
 	@tools/fuzz.py build-sanitize $(FUZZ_SECONDS)

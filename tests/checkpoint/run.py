@@ -233,12 +233,13 @@ def main():
     parser.add_argument("--kills", type=int, default=1, help="searches that were killed, of each way")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--ways", default="", help="only ways with this text")
+    parser.add_argument("--few", action="store_true", help="only enough ways to use each method once")
     parser.add_argument("-v", action="store_true")
     options = parser.parse_args()
     cairn = os.path.abspath(options.cairn)
     random_ = random.Random(options.seed)
     failed = stopped = killed = searches = 0
-    for model, words in few_ways() if is_sanitized(cairn) and not options.ways else WAYS:
+    for model, words in few_ways() if (options.few or is_sanitized(cairn)) and not options.ways else WAYS:
         if options.ways not in words:
             continue
         folder = tempfile.mkdtemp(prefix="checkpoint.")
@@ -282,7 +283,7 @@ def main():
     shutil.rmtree(folder)
     print("%d searches stopped %d times, %d of these by SIGKILL, and gone on, %d failed"
           % (searches, stopped, killed, failed))
-    return 1 if failed else 0
+    return 1 if failed or not searches else 0
 
 
 if __name__ == "__main__":

@@ -29,8 +29,10 @@ test('promela backward', python, args: [files('backward.py'), '--cairn', cairn, 
   env: unfilled, suite: 'models', timeout: 1200)
 test('promela backward cases', python, args: [files('backward.py'), '--cairn', cairn, '--cases'],
   suite: 'models', timeout: 600)
-test('promela backward counts', python, args: [files('backward.py'), '--cairn', cairn, '--shared', '--turns', '--count', '100', '--most', '2000'],
+test('promela backward counts', python, args: [files('backward.py'), '--cairn', cairn, '--shared', '--turns', '--count', '40', '--most', '2000'],
   env: unfilled, suite: 'counts', timeout: 600)
+test('promela backward counts, long', python, args: [files('backward.py'), '--cairn', cairn, '--shared', '--turns', '--count', '100', '--most', '2000'],
+  env: unfilled, suite: ['counts', 'long'], timeout: 600)
 test('promela merge facts', python, args: [files('random_reduced.py'), '--cairn', cairn, '--count', (60 / few).to_string(), '--check', 'merge'],
   env: unfilled, suite: 'models', timeout: 600)
 test('promela dead facts', python, args: [files('random_reduced.py'), '--cairn', cairn, '--count', (60 / few).to_string(), '--check', 'dead'],

@@ -36,13 +36,15 @@ test('merge', python, args: [files('por.py'), '--turns', '--cairn', cairn, '--re
 test('dead variables', python, args: [files('por.py'), '--turns', '--cairn', cairn, '--reduce', 'dead',
   meson.project_source_root() / 'models', meson.project_source_root() / 'tests/models'], env: unfilled, suite: 'soundness', timeout: 300)
 test('pseudo-root of random systems', soundness, suite: 'soundness', timeout: 120, args: ['-n', (2000 / tiny).to_string(), '-w', '2', '-c', 'pseudo-root'])
-test('por of random systems', soundness, suite: 'soundness', timeout: 120, args: ['-n', (6000 / tiny).to_string(), '-c', 'none/por'])
-test('por and edge-lean of random systems', soundness, suite: 'soundness', timeout: 120, args: ['-n', (3000 / tiny).to_string(), '-c', 'por+edge-lean'])
+test('por of random systems', soundness, suite: 'soundness', timeout: 120, args: ['-n', (2000 / tiny).to_string(), '-c', 'none/por'])
+test('por of random systems, long', soundness, suite: ['soundness', 'long'], timeout: 120, args: ['-n', (6000 / tiny).to_string(), '-c', 'none/por'])
+test('por and edge-lean of random systems', soundness, suite: 'soundness', timeout: 120, args: ['-n', (1000 / tiny).to_string(), '-c', 'por+edge-lean'])
+test('por and edge-lean of random systems, long', soundness, suite: ['soundness', 'long'], timeout: 120, args: ['-n', (3000 / tiny).to_string(), '-c', 'por+edge-lean'])
 # No grade is tried in a state on the way to the error, and edge-lean leaves something out there.
 test('way back beside por', soundness, suite: 'soundness', timeout: 120, args: ['-n', '1', '-f', '4753', '-c', 'bfs/full/none/por+edge-lean'])
 test('por and sleep sets of random systems', soundness, suite: 'soundness', timeout: 120, args: ['-n', (1000 / tiny).to_string(), '-c', 'por+sleep'])
 test('por and edge-lean', python, args: [files('por.py'), '--turns', '--cairn', cairn, '--reduce', 'por,edge-lean',
-  meson.project_source_root() / 'models', meson.project_source_root() / 'tests/models'], env: unfilled, suite: 'soundness', timeout: 300)
+  meson.project_source_root() / 'models', meson.project_source_root() / 'tests/models'], env: unfilled, suite: ['soundness', 'release'], timeout: 300)
 test('random arrays', python, args: [files('random_arrays.py'), '--cairn', cairn, '--count', (60 / few).to_string()],
   env: unfilled, suite: 'soundness', timeout: 240, workdir: meson.current_build_dir())
 test('random indices', python, args: [files('random_indices.py'), '--cairn', cairn, '--count', (60 / few).to_string()],
