@@ -4,6 +4,10 @@ promela_read = executable('promela_read', 'read.c', include_directories: include
   link_with: [lang_lib, base_lib], dependencies: external)
 test('promela accept', python, args: [files('accept.py'), promela_read, meson.project_source_root()],
   suite: 'models', timeout: 300)
+foreach inputs : ['examples', 'random', 'models']
+  test('promela preprocessor ' + inputs, python, args: [files('preprocessor.py'), promela_read, inputs],
+    suite: 'models', timeout: 300)
+endforeach
 
 # Real models and tiny ones with known counts, and random ones beside Spin (each skipped
 # where what it needs is absent). `make promela` runs the larger ones.

@@ -44,6 +44,10 @@ bool promela_pp_enter(struct promela_preprocessor *pp, const struct source *sour
 
 /* ---- #define ---------------------------------------------------------------- */
 
+static bool is_ellipsis(const struct promela_token *at, uint32_t i, uint32_t n) {
+  return i + 1 < n && at[i].kind == PROMELA_T_DOTS && at[i + 1].kind == PROMELA_T_DOT;
+}
+
 /* name {, name} ) after the parenthesis; gives where the body starts. */
 static uint32_t read_parameters(struct promela_preprocessor *pp, struct promela_macro *macro,
                                 const struct promela_token *at, uint32_t n) {
@@ -53,7 +57,8 @@ static uint32_t read_parameters(struct promela_preprocessor *pp, struct promela_
     return i + 1;
   while (i < n) {
     struct promela_token name = at[i];
-    if (name.kind == PROMELA_T_DOTS && i + 1 < n && at[i + 1].kind == PROMELA_T_DOT) {
+    if (is_ellipsis(at, i, n)) {
+      name.kind = PROMELA_T_NAME;
       name.text = "__VA_ARGS__";
       name.length = (uint32_t)strlen(name.text);
       macro->is_variadic = true;
@@ -62,6 +67,9 @@ static uint32_t read_parameters(struct promela_preprocessor *pp, struct promela_
       promela_pp_fail(pp, name.place.span, "expected the name of a parameter of macro '%s'",
                       macro->name);
       return n;
+    } else if (is_ellipsis(at, i + 1, n)) { /* GNU C: `rest...` */
+      macro->is_variadic = true;
+      i += 2;
     }
     *ARENA_PUSH(pp->arena, &macro->parameters) = name;
     i++;
@@ -141,6 +149,9 @@ static void include_file(struct promela_preprocessor *pp, const struct promela_t
   const struct span span = name->place.span;
   const char *path = path_beside(pp->arena, top_file(pp)->lexer.source->name, name->text + 1,
                                  name->length - 2);
+  for (uint32_t i = 0; i < pp->once.n; i++)
+    if (source_same_file(pp->once.at[i], path))
+      return;
   if (pp->files.n > PROMELA_MAX_FILES || ++pp->n_opened > PROMELA_MAX_OPENED) {
     if (is_open(pp, path))
       promela_pp_fail(pp, span, "'%.200s' includes itself without an end", path);
@@ -220,8 +231,11 @@ static void next_group(struct promela_preprocessor *pp, const struct promela_tok
   }
   condition->in_else = is_else;
   const bool open = condition->is_outer_active && !condition->was_active;
-  const bool holds =
-      open && (is_else || promela_pp_condition(pp, line->at, line->n, word->place.span));
+  bool holds = open;
+  if (open && promela_spells(word, "elif"))
+    holds = promela_pp_condition(pp, line->at, line->n, word->place.span);
+  else if (open && !is_else)
+    holds = name_is_defined(pp, line, word->place.span) == promela_spells(word, "elifdef");
   condition = &pp->conditions.at[pp->conditions.n - 1];
   condition->is_active = holds;
   condition->was_active |= holds;
@@ -238,7 +252,8 @@ static bool do_conditional(struct promela_preprocessor *pp, const struct promela
     open_condition(pp, where, is_active(pp) && name_is_defined(pp, line, where));
   else if (promela_spells(word, "ifndef"))
     open_condition(pp, where, is_active(pp) && !name_is_defined(pp, line, where));
-  else if (promela_spells(word, "elif"))
+  else if (promela_spells(word, "elif") || promela_spells(word, "elifdef") ||
+           promela_spells(word, "elifndef"))
     next_group(pp, word, line, false);
   else if (promela_spells(word, "else"))
     next_group(pp, word, line, true);
@@ -269,6 +284,9 @@ static void do_other(struct promela_preprocessor *pp, const struct promela_token
   } else if (promela_spells(word, "warning")) {
     diag_warning(pp->diag, where, "#warning %.200s",
                  promela_join(pp->arena, line->at, line->n, false));
+  } else if (promela_spells(word, "pragma") && line->n > 0 &&
+             promela_spells(&line->at[0], "once")) {
+    *ARENA_PUSH(pp->arena, &pp->once) = where.source->name;
   } else if (word->kind != PROMELA_T_NUMBER && !promela_spells(word, "line") &&
              !promela_spells(word, "pragma") && !promela_spells(word, "ident")) {
     promela_pp_fail(pp, where, "there is no directive #%.*s",

@@ -138,6 +138,7 @@ static bool read_arguments(struct promela_preprocessor *pp, const struct promela
     return false;
   const bool is_empty = n == 1 && into->raw[0].n == 0;
   const bool is_short_rest = macro->is_variadic && n + 1 == wanted;
+  into->omits_rest = is_short_rest || is_empty;
   if (n == wanted || (wanted == 0 && is_empty) || is_short_rest)
     return true;
   promela_pp_fail(pp, use->place.span, "macro '%s' takes %u argument%s, not %u", macro->name,
@@ -182,7 +183,20 @@ static bool expand_use(struct promela_preprocessor *pp, struct promela_macro *ma
   return true;
 }
 
-/* __LINE__ and __FILE__; false if it is neither. */
+static const char *string_literal(struct arena *arena, const char *text) {
+  char *literal = arena_alloc(arena, 2 * strlen(text) + 3), *to = literal;
+  *to++ = '"';
+  for (; *text != '\0'; text++) {
+    if (strchr("\"\\\n\r", *text) != NULL)
+      *to++ = '\\';
+    *to++ = (char)(*text == '\n' ? 'n' : *text == '\r' ? 'r' : *text);
+  }
+  *to++ = '"';
+  *to = '\0';
+  return literal;
+}
+
+/* __LINE__, __FILE__ and __COUNTER__; false for any other name. */
 static bool expand_special(struct promela_preprocessor *pp, struct promela_token *token) {
   const struct span span = token->place.span;
   const char *text;
@@ -190,8 +204,11 @@ static bool expand_special(struct promela_preprocessor *pp, struct promela_token
     text = arena_printf(pp->texts, "%u", source_line(span.source, span.begin));
     token->kind = PROMELA_T_NUMBER;
   } else if (promela_spells(token, "__FILE__")) {
-    text = arena_printf(pp->texts, "\"%s\"", span.source->name);
+    text = string_literal(pp->texts, span.source->name);
     token->kind = PROMELA_T_STRING;
+  } else if (promela_spells(token, "__COUNTER__") && macro_of(pp, token) == NULL) {
+    text = arena_printf(pp->texts, "%u", pp->counter++);
+    token->kind = PROMELA_T_NUMBER;
   } else {
     return false;
   }
@@ -201,7 +218,7 @@ static bool expand_special(struct promela_preprocessor *pp, struct promela_token
 }
 
 struct promela_token promela_pp_next(struct promela_preprocessor *pp) {
-  bool newline = false;
+  bool newline = false, space = false;
   for (;;) {
     const bool from_file = current(pp) == NULL;
     struct promela_token token = take(pp);
@@ -212,6 +229,7 @@ struct promela_token promela_pp_next(struct promela_preprocessor *pp) {
     }
     /* The line's end before a macro that expands to nothing counts for what follows. */
     token.newline |= newline;
+    token.space |= space;
     if (pp->failed)
       return (struct promela_token){.kind = PROMELA_T_END};
     if (token.kind != PROMELA_T_NAME || token.is_final || expand_special(pp, &token))
@@ -226,6 +244,7 @@ struct promela_token promela_pp_next(struct promela_preprocessor *pp) {
     if (!expand_use(pp, macro, &token))
       return token;
     newline |= token.newline;
+    space = token.space;
   }
 }
 

@@ -5,6 +5,7 @@
  */
 #include "lang/promela/text/preprocess.h"
 
+#include <ctype.h>
 #include <string.h>
 
 /* Which parameter a token of the body names, or UINT32_MAX. */
@@ -43,6 +44,21 @@ static struct promela_token stringify(struct promela_preprocessor *pp,
   return (struct promela_token){.kind = PROMELA_T_STRING, .text = text, .length = n};
 }
 
+/* Single tokens of embedded C that the Promela lexer splits: compound assignments and
+ * floating-point numbers. */
+static bool is_c_token(const char *text) {
+  static const char *const assignments[] = {
+      "+=", "-=", "*=", "/=", "%=", "&=", "|=", "^=", "<<=", ">>="};
+  for (size_t i = 0; i < sizeof assignments / sizeof *assignments; i++)
+    if (strcmp(text, assignments[i]) == 0)
+      return true;
+  if (!isdigit((unsigned char)text[text[0] == '.']))
+    return false;
+  while (isalnum((unsigned char)*text) || *text == '.')
+    text++;
+  return *text == '\0';
+}
+
 /* Joins the last token with another. */
 static void paste(struct promela_preprocessor *pp, struct promela_token *left,
                   const struct promela_token *right, struct span where) {
@@ -54,7 +70,9 @@ static void paste(struct promela_preprocessor *pp, struct promela_token *left,
   struct promela_lexer lexer = {
       .source = source, .diag = pp->diag, .arena = pp->texts, .skipping = true};
   struct promela_token token = promela_lex(&lexer);
-  if (token.length != length || token.kind == PROMELA_T_OTHER) {
+  if (token.length != length)
+    token.kind = PROMELA_T_OTHER;
+  if (token.kind == PROMELA_T_OTHER && !is_c_token(text)) {
     promela_pp_fail(pp, where, "'##' joins '%.*s' and '%.*s' to what is no token",
                     (int)(left->length < 40 ? left->length : 40), left->text,
                     (int)(right->length < 40 ? right->length : 40), right->text);
@@ -72,6 +90,9 @@ struct builder {
   struct promela_arguments *arguments;
   const struct promela_token *use;
   struct promela_tokens *out;
+  bool is_pasting; /* a ## waits for its right operand */
+  bool has_left;   /* the last token of `out` can be the left operand of ## */
+  bool space;      /* white space precedes the next token */
 };
 
 /* What a token of the body stands for. */
@@ -108,17 +129,17 @@ static void add(struct builder *b, const struct promela_token *token, bool is_ar
   copy->newline = copy->below = false;
 }
 
-/* Adds what body token `i` stands for. */
-static void add_operand(struct builder *b, uint32_t i, bool as_written, bool joined) {
-  const struct promela_token *token = &b->macro->body.at[i];
+/* Appends the tokens that replace `token` of the body. An empty operand of ## leaves the other
+ * operand available to the next ##. */
+static void append(struct builder *b, const struct promela_token *token,
+                   const struct promela_token *list, uint32_t n) {
   const bool is_argument = parameter_of(b->macro, token) != UINT32_MAX;
-  uint32_t n;
-  const struct promela_token *list = operand(b, token, as_written, &n);
   uint32_t k = 0;
-  if (joined && n > 0 && b->out->n > 0) {
-    paste(b->pp, &b->out->at[b->out->n - 1], &list[0], b->use->place.span);
-    k = 1;
-  }
+  if (b->is_pasting && b->has_left && n > 0)
+    paste(b->pp, &b->out->at[b->out->n - 1], &list[k++], b->use->place.span);
+  b->space |= token->space && !b->is_pasting && token != b->macro->body.at;
+  b->has_left = n > 0 || (b->is_pasting && b->has_left);
+  b->is_pasting = false;
   b->pp->work += n;
   if (b->pp->work > PROMELA_MAX_WORK) {
     promela_pp_fail(b->pp, b->use->place.span, "macros expand to more than %u tokens",
@@ -127,41 +148,79 @@ static void add_operand(struct builder *b, uint32_t i, bool as_written, bool joi
   }
   for (; k < n; k++) {
     add(b, &list[k], is_argument);
-    if (k == 0 && is_argument)
-      b->out->at[b->out->n - 1].space = token->space;
+    if (k == 0)
+      b->out->at[b->out->n - 1].space = b->space;
+  }
+  b->space &= n == 0;
+}
+
+/* GNU C: `, ## __VA_ARGS__` pastes nothing, and drops the comma if the variable arguments are
+ * left out. */
+static void elide_comma(struct builder *b, const struct promela_token *token) {
+  if (!b->is_pasting || !b->has_left || !b->macro->is_variadic ||
+      parameter_of(b->macro, token) != b->macro->parameters.n - 1 ||
+      b->out->at[b->out->n - 1].kind != PROMELA_T_COMMA)
+    return;
+  b->has_left = false;
+  if (b->arguments->omits_rest)
+    b->out->n--;
+}
+
+/* The index of the closing parenthesis if `__VA_OPT__(…)` starts at token i, else 0. */
+static uint32_t optional_end(const struct promela_macro *macro, uint32_t i) {
+  if (!macro->is_variadic || !promela_spells(&macro->body.at[i], "__VA_OPT__"))
+    return 0;
+  int depth = 0;
+  for (uint32_t k = i + 1; k < macro->body.n; k++) {
+    depth += macro->body.at[k].kind == PROMELA_T_OPEN;
+    depth -= macro->body.at[k].kind == PROMELA_T_CLOSE;
+    if (depth <= 0)
+      return k > i + 1 ? k : 0;
+  }
+  return 0;
+}
+
+static bool has_rest(struct builder *b) {
+  uint32_t n;
+  operand(b, &b->macro->parameters.at[b->macro->parameters.n - 1], false, &n);
+  return n > 0;
+}
+
+/* Replaces the body tokens from `begin` to before `end`. __VA_OPT__ does not nest. */
+static void substitute(struct builder *b, uint32_t begin, uint32_t end) {
+  const struct promela_token *body = b->macro->body.at;
+  for (uint32_t i = begin; i < end && !b->pp->failed; i++) {
+    const struct promela_token *token = &body[i];
+    const uint32_t close = begin == 0 ? optional_end(b->macro, i) : 0;
+    if (token->kind == PROMELA_T_PASTE) {
+      b->is_pasting = true;
+    } else if (token->kind == PROMELA_T_HASH && b->macro->is_function) {
+      struct promela_token text =
+          stringify(b->pp, &b->arguments->raw[parameter_of(b->macro, &body[++i])]);
+      text.place = token->place;
+      append(b, token, &text, 1);
+    } else if (close != 0) {
+      b->space |= token->space && !b->is_pasting;
+      if (close > i + 2 && has_rest(b))
+        substitute(b, i + 2, close);
+      else
+        append(b, token, token, 0);
+      i = close;
+    } else {
+      const bool as_written = (i > begin && body[i - 1].kind == PROMELA_T_PASTE) ||
+                              (i + 1 < end && body[i + 1].kind == PROMELA_T_PASTE);
+      uint32_t n;
+      const struct promela_token *list = operand(b, token, as_written, &n);
+      if (i + 1 == end || body[i + 1].kind != PROMELA_T_PASTE)
+        elide_comma(b, token);
+      append(b, token, list, n);
+    }
   }
 }
 
 void promela_pp_substitute(struct promela_preprocessor *pp, const struct promela_macro *macro,
                            struct promela_arguments *arguments, const struct promela_token *use,
                            struct promela_tokens *out) {
-  struct builder b = {pp, macro, arguments, use, out};
-  const struct promela_tokens *body = &macro->body;
-  bool joined = false;
-  for (uint32_t i = 0; i < body->n && !pp->failed; i++) {
-    const struct promela_token *token = &body->at[i];
-    if (token->kind == PROMELA_T_PASTE && i > 0 && i + 1 < body->n) {
-      joined = true;
-      continue;
-    }
-    if (token->kind == PROMELA_T_HASH && macro->is_function && i + 1 < body->n) {
-      const uint32_t parameter = parameter_of(macro, &body->at[i + 1]);
-      struct promela_token text = stringify(pp, &arguments->raw[parameter]);
-      text.place = token->place;
-      text.space = token->space;
-      add(&b, &text, false);
-      i++;
-      joined = false;
-      continue;
-    }
-    const bool before_paste = i + 1 < body->n && body->at[i + 1].kind == PROMELA_T_PASTE;
-    /* An argument of no tokens leaves nothing to join to. */
-    const uint32_t n = out->n;
-    add_operand(&b, i, joined || before_paste, joined && n > 0);
-    joined = false;
-    if (before_paste && out->n == n) {
-      i++;
-      continue;
-    }
-  }
+  struct builder b = {.pp = pp, .macro = macro, .arguments = arguments, .use = use, .out = out};
+  substitute(&b, 0, macro->body.n);
 }

@@ -54,6 +54,7 @@ struct promela_preprocessor {
   bool failed;
   bool has_crossed; /* a macro's arguments ended on a later line than its name */
   uint32_t work, depth, n_opened;
+  uint32_t counter; /* next value of __COUNTER__ */
   struct promela_macro *bucket[PROMELA_BUCKETS];
   struct promela_token *pool[PROMELA_SIZES]; /* by size, lists that are free: pool.c */
   struct {
@@ -72,6 +73,10 @@ struct promela_preprocessor {
     const char **at;
     uint32_t n, capacity;
   } asked; /* names of which a directive asked whether they are defined */
+  struct {
+    const char **at;
+    uint32_t n, capacity;
+  } once; /* files that contain #pragma once */
 };
 
 /* ---- pool.c ---- */
@@ -107,6 +112,7 @@ void promela_pp_expand(struct promela_preprocessor *, const struct promela_token
 /* ---- paste.c ---- */
 
 struct promela_arguments {
+  bool omits_rest; /* the call leaves out the variable arguments */
   struct promela_tokens *raw, *expanded;
   bool *is_expanded;
 };

@@ -4,6 +4,7 @@
  */
 #include "lang/promela/text/token.h"
 
+#include <ctype.h>
 #include <string.h>
 
 struct word {
@@ -109,6 +110,17 @@ bool promela_spells(const struct promela_token *token, const char *text) {
   return strlen(text) == token->length && memcmp(token->text, text, token->length) == 0;
 }
 
+/* Whether two tokens that a macro brought together would read as one without a space. */
+static bool would_fuse(const struct promela_token *a, const struct promela_token *b) {
+  if (a->length == 0 || b->length == 0 || a->text + a->length == b->text)
+    return false;
+  const unsigned char left = (unsigned char)a->text[a->length - 1];
+  const unsigned char right = (unsigned char)b->text[0];
+  if (isalnum(left) || left == '_')
+    return isalnum(right) || right == '_';
+  return (left == right && strchr("+-&|/", left) != NULL) || (left == '/' && right == '*');
+}
+
 const char *promela_join(struct arena *arena, const struct promela_token *token, uint32_t n,
                          bool lines) {
   size_t length = 1;
@@ -119,7 +131,8 @@ const char *promela_join(struct arena *arena, const struct promela_token *token,
   for (uint32_t i = 0; i < n; i++) {
     if (lines && token[i].newline)
       text[at++] = '\n';
-    else if (i > 0 && (token[i].space || token[i].newline))
+    else if (i > 0 &&
+             (token[i].space || token[i].newline || would_fuse(&token[i - 1], &token[i])))
       text[at++] = ' ';
     memcpy(text + at, token[i].text, token[i].length);
     at += token[i].length;
