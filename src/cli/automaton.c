@@ -48,6 +48,20 @@ static bool is_invariant(struct work *w, const struct ltl_node *root) {
   return no != NULL && stutter_is_invariant(w->automaton.buchi, no);
 }
 
+static void print(struct work *w) {
+  struct format_automaton *a = &w->automaton;
+  const struct option_value *format = &w->o->value[OPTION_FORMAT];
+  a->kind = kind_of(a->buchi);
+  if (!format->given)
+    format_text(stdout, a);
+  else if (format->number == OPTIONS_NEVER)
+    format_never(stdout, a);
+  else if (format->number == OPTIONS_HOA)
+    format_hoa(stdout, a);
+  else
+    format_dot(stdout, a);
+}
+
 static bool from_formula(struct work *w) {
   struct loaded *l = &w->loaded;
   struct format_automaton *a = &w->automaton;
@@ -69,6 +83,7 @@ static bool from_formula(struct work *w) {
   a->n_atoms = f->n_atoms;
   a->atom = f->atom;
   a->stutter_invariant = is_invariant(w, f->root);
+  print(w);
   return true;
 }
 
@@ -83,26 +98,16 @@ static bool from_file(struct work *w) {
   const struct hoa *hoa = hoa_read(l->arena, l->diag, source);
   if (hoa == NULL)
     return fail_with_messages(w);
-  w->automaton.buchi = translate_reduce(hoa->buchi, &w->how);
-  w->automaton.formula = hoa->name[0] != '\0' ? hoa->name : w->o->operand[0];
-  w->automaton.n_atoms = hoa->n_atoms;
-  w->automaton.atom = hoa->atom;
-  w->automaton.stutter_invariant = hoa->stutter_invariant;
+  loaded_say(l, l->diag);
+  for (; hoa != NULL; hoa = hoa->next) {
+    w->automaton.buchi = translate_reduce(hoa->buchi, &w->how);
+    w->automaton.formula = hoa->name[0] != '\0' ? hoa->name : w->o->operand[0];
+    w->automaton.n_atoms = hoa->n_atoms;
+    w->automaton.atom = hoa->atom;
+    w->automaton.stutter_invariant = hoa->stutter_invariant;
+    print(w);
+  }
   return true;
-}
-
-static void print(struct work *w) {
-  struct format_automaton *a = &w->automaton;
-  const struct option_value *format = &w->o->value[OPTION_FORMAT];
-  a->kind = kind_of(a->buchi);
-  if (!format->given)
-    format_text(stdout, a);
-  else if (format->number == OPTIONS_NEVER)
-    format_never(stdout, a);
-  else if (format->number == OPTIONS_HOA)
-    format_hoa(stdout, a);
-  else
-    format_dot(stdout, a);
 }
 
 static bool run(struct work *w) {
@@ -114,8 +119,6 @@ static bool run(struct work *w) {
   arena_guard(w->loaded.arena, &at);
   w->how = how(w->o);
   const bool fine = language_is_automaton(w->o->operand[0]) ? from_file(w) : from_formula(w);
-  if (fine)
-    print(w);
   arena_guard(w->loaded.arena, NULL);
   return fine;
 }

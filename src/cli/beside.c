@@ -28,8 +28,13 @@ bool beside_open(struct loaded *l, const struct options *o, struct ts **product)
   if (why != NULL)
     return loaded_fail(l, 2, "%s", why);
   for (uint32_t i = 0; i < shape->n_claims; i++) {
-    if (!shape->claim[i].is_asked && !options_gives(o, OPTION_CLAIM, shape->claim[i].name))
+    if (!shape->claim[i].is_asked && !claim_names_given(o, &shape->claim[i]))
       continue;
+    if (shape->claim[i].continues_file) {
+      fprintf(o->messages, "warning: %s is left out: this command runs one claim\n",
+              shape->claim[i].what);
+      continue;
+    }
     if (claim != NULL)
       return loaded_fail(l, 2, "one claim at a time can run beside the model: leave out --%s",
                          shape->claim[i].is_asked ? "ltl" : "claim");

@@ -168,6 +168,7 @@ bool by_hand_run(struct sim *s) {
   for (;;) {
     uint32_t event;
     bool over;
+    ts_memory_request(s->ts, TS_MEMORY_MARK);
     if (!expand_state(&s->expand, sim_state(s, s->n - 1), s->length[s->n - 1]))
       return false;
     s->end = SIM_QUIT;

@@ -123,6 +123,7 @@ static bool load(struct check *c) {
       return refuse(c, why);
     if (c->checkpoint.resume != NULL) {
       l->merging = (enum ts_merging)c->checkpoint.stage.merging;
+      l->how.unrevised = l->merging == TS_MERGE_LEGACY;
       l->reductions &= c->checkpoint.stage.merges ? ~0u : ~(unsigned)IR_MERGE;
     }
     c->now.outcome.strategy = c->methods.strategy_text;

@@ -5,9 +5,19 @@
 
 #include <string.h>
 
+static bool is_called(const struct claim *claim, const char *name) {
+  return strcmp(claim->name, name) == 0 ||
+         (claim->alias != NULL && strcmp(claim->alias, name) == 0);
+}
+
+bool claim_names_given(const struct options *o, const struct claim *claim) {
+  return options_gives(o, OPTION_CLAIM, claim->name) ||
+         (claim->alias != NULL && options_gives(o, OPTION_CLAIM, claim->alias));
+}
+
 static bool has_claim(const struct ts_shape *shape, const char *name) {
   for (uint32_t i = 0; i < shape->n_claims; i++)
-    if (!claim_is_label(&shape->claim[i]) && strcmp(shape->claim[i].name, name) == 0)
+    if (!claim_is_label(&shape->claim[i]) && is_called(&shape->claim[i], name))
       return true;
   for (uint32_t i = 0; i < shape->n_unchecked; i++)
     if (strstr(shape->unchecked[i], name) != NULL)

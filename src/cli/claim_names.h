@@ -11,4 +11,7 @@
 const char *claim_names_unknown(struct arena *, const struct ts_shape *,
                                 const struct options *);
 
+/* Whether --claim selects the claim, by its name or its alias. */
+bool claim_names_given(const struct options *, const struct claim *);
+
 #endif

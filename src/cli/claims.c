@@ -24,6 +24,12 @@ static uint64_t asked_of_runs(const struct options *o) {
   return o->value[OPTION_PROPERTY].number & (OPTIONS_ACCEPTANCE | OPTIONS_PROGRESS);
 }
 
+/* A checkpoint holds one search, which is for the first automaton of a file. */
+static bool is_left_out(const struct options *o, const struct claim *claim) {
+  return claim->continues_file &&
+         (o->value[OPTION_CHECKPOINT].given || o->value[OPTION_RESUME].given);
+}
+
 /* Formulas of the command line need not be named; the others are all asked about, unless some
  * are named or --property asks for less. */
 static bool is_chosen(const struct options *o, const struct claim *claim) {
@@ -36,7 +42,7 @@ static bool is_chosen(const struct options *o, const struct claim *claim) {
   if (claim->is_asked)
     return true;
   if (named)
-    return options_gives(o, OPTION_CLAIM, claim->name);
+    return claim_names_given(o, claim) && !is_left_out(o, claim);
   return !o->value[OPTION_PROPERTY].given || (runs & OPTIONS_ACCEPTANCE) != 0;
 }
 
@@ -309,6 +315,17 @@ static bool is_of_system(const struct ts_shape *system, const struct search_erro
   }
 }
 
+static void judge_left_out(struct check *c) {
+  const struct ts_shape *shape = c->loaded.ts->shape;
+  for (uint32_t i = 0; i < shape->n_claims; i++)
+    if (c->now.outcome.verdict == OUTCOME_VERIFIED && is_left_out(c->o, &shape->claim[i])) {
+      c->now.outcome.verdict = OUTCOME_INCONCLUSIVE;
+      c->now.outcome.reason =
+          "only the first automaton of the file was checked, because a checkpoint holds one "
+          "search: split the file, or run without a checkpoint";
+    }
+}
+
 /* Searches for claims look at assertions and ends too. Where one of these is the error, nothing
  * is known of the claim. */
 void claims_end(struct check *c, struct check_task *task) {
@@ -317,6 +334,7 @@ void claims_end(struct check *c, struct check_task *task) {
   char *text = NULL;
   size_t size = 0;
   const bool undecided = claim != NULL && is_of_system(c->loaded.ts->shape, &r->error);
+  judge_left_out(c);
   FILE *out = open_memstream(&text, &size);
   if (out != NULL) {
     outcome_print_sentence(&c->now.outcome, out);

@@ -18,6 +18,7 @@ static bool run_random(struct sim *s) {
   uint64_t steps = s->o->value[OPTION_STEPS].number;
   bool over = false;
   while (!over && s->taken < steps && !ferror(stdout)) {
+    ts_memory_request(s->ts, TS_MEMORY_MARK);
     if (!expand_state(&s->expand, sim_state(s, s->n - 1), s->length[s->n - 1]))
       return false;
     if (s->expand.batch.n == 0) {

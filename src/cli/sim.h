@@ -7,6 +7,7 @@
 
 #include "report/steps.h"
 #include "report/why.h"
+#include "ts/memory.h"
 
 enum sim_end { SIM_LIMIT, SIM_PROPER, SIM_STUCK, SIM_REFUSED, SIM_MODEL_ERROR, SIM_QUIT };
 

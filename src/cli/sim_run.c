@@ -94,6 +94,7 @@ bool sim_begin(struct sim *s) {
   memset(row, 0, s->expand.batch.stride);
   uint32_t which =
       shape->n_initial < 2 ? 0 : (uint32_t)(bits_next_random(&s->random) % shape->n_initial);
+  ts_memory_request(s->ts, TS_MEMORY_RESET);
   uint32_t length = ts_code(s->ts)->initial(s->ts, which, row);
   s->initial = which;
   if (!push_state(s, row, length))

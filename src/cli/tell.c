@@ -8,6 +8,7 @@
 #include "report/steps.h"
 #include "report/trailfile.h"
 #include "ts/claim.h"
+#include "ts/memory.h"
 
 #include <errno.h>
 #include <string.h>
@@ -63,6 +64,7 @@ static void write_trail(struct check *c) {
       .invariant = c->invariant,
       .places = c->now.ts->shape->places,
       .merges = (c->loaded.reductions & IR_MERGE) != 0,
+      .is_revised = c->loaded.model != NULL && c->loaded.model->is_revised,
       .merging = c->loaded.merging,
       .error = c->now.result.error};
   struct outfile out;
@@ -144,6 +146,24 @@ static void add_endless(const struct check *c, struct diag *diag) {
                   "an atomic sequence may never end here, and lets no other process move");
 }
 
+static void add_untracked(const struct check *c, struct diag *diag) {
+  const struct ts_memory *memory = c->loaded.ts->memory;
+  if (!ts_memory_has_changed(c->loaded.ts))
+    return;
+  const char *name = memory->variable == NULL
+                         ? ""
+                         : arena_printf(c->loaded.arena, " ('%s')", memory->variable);
+  const char *text =
+      arena_printf(c->loaded.arena,
+                   "C memory outside the state changes during the search%s; if a later step "
+                   "depends on it, errors may be missed: add it to the state with c_track",
+                   name);
+  if (memory->place.file != NULL)
+    add_warning(c, diag, memory->place, text);
+  else
+    diag_warning(diag, (struct span){0}, "%s", text);
+}
+
 /* What the search noted at places of the model. */
 static void print_warnings(const struct check *c) {
   jmp_buf spent;
@@ -152,6 +172,12 @@ static void print_warnings(const struct check *c) {
     struct diag *diag = diag_open(c->loaded.arena);
     add_truncations(c, diag);
     add_endless(c, diag);
+    add_untracked(c, diag);
+    if (c->loaded.how.unrevised && c->loaded.model != NULL && c->loaded.model->is_revised)
+      diag_warning(diag, (struct span){0},
+                   "the search was resumed under the rules of the version that began it, which "
+                   "have been corrected for this model (docs/compatibility.md): check it "
+                   "afresh to apply them");
     loaded_say(&c->loaded, diag);
   } else {
     fputs("warning: no memory was left to show the warnings of this run\n", c->o->messages);

@@ -128,6 +128,7 @@ static bool load_asked(struct show *s) {
  * model's trail, and no mistake of this one. */
 static bool load_model(struct show *s) {
   struct loaded *l = &s->loaded;
+  l->how.unrevised = s->file.format < 4;
   l->how.asked = s->file.invariant;
   l->how.n_asked = s->file.n_invariants;
   if (!loaded_parse(l, NULL, 0))

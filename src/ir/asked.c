@@ -58,3 +58,14 @@ void ir_add_measure(struct ir_model *m, const struct source *source, struct ir_e
   m->measure = all;
   m->n_measures = n + 1;
 }
+
+void ir_add_variable(struct ir_model *m, struct ir_variable *x, struct ir_process *process) {
+  struct ir_variable ***list = process != NULL ? &process->variable : &m->global;
+  uint32_t *n = process != NULL ? &process->n_variables : &m->n_globals;
+  struct ir_variable **all = ARENA_ARRAY(m->arena, *n + (size_t)1, struct ir_variable *);
+  for (uint32_t i = 0; i < *n; i++)
+    all[i] = (*list)[i];
+  all[(*n)++] = x;
+  *list = all;
+  x->owner = process;
+}

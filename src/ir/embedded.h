@@ -28,6 +28,7 @@ struct ir_view {
   bool is_row;      /* the member is an array of n */
   bool is_opaque;   /* C's own: n is all of it, once the length is known */
   bool is_always;   /* copied whatever a piece names, since functions outside may use it */
+  bool escapes;     /* C may keep a pointer to it: copied for every piece, in all instances */
   const char *path; /* now.a[1].b */
   const char *root; /* its first member */
 };
@@ -72,8 +73,14 @@ struct ir_embedded {
   struct {
     const char **at;
     uint32_t n, capacity;
-  } starts;     /* statements that are done once, before all else */
-  void *loaded; /* native/pieces.c: the compiled text; NULL: not yet */
+  } starts;        /* statements that are done once, before all else */
+  bool has_memory; /* the text may have static variables or allocate memory */
+  const struct ir_variable *claim_count; /* added to now._nr_pr, or NULL */
+  void *loaded;                          /* native/pieces.c: the compiled text; NULL: not yet */
 };
+
+/* Whether the process type has exactly one instance, from the start (globals.c). */
+struct ir_model;
+bool ir_is_single(const struct ir_model *, const struct ir_process *);
 
 #endif

@@ -164,11 +164,13 @@ static struct ir_value leaf(const void *context, const struct ir_expr *x) {
     return at_slot(e, e->model->last_slot);
   case IR_NUMBER:
     return other_seat(e, x, &number) == NULL ? ir_unknown : value_known((int32_t)number);
+  case IR_ALIVE:
   case IR_LOCATED:
     seat = other_seat(e, x, &number);
     if (seat == NULL && e->born > 0)
       return ir_unknown;
-    return value_known(seat != NULL && evaluate_location(e, x->process, seat) == x->location);
+    return value_known(seat != NULL && (x->kind == IR_ALIVE ||
+                                        evaluate_location(e, x->process, seat) == x->location));
   case IR_LENGTH:
   case IR_ROOM:
     return messages(e, x);

@@ -183,6 +183,7 @@ static void count_checks(const struct ir_model *m, struct ts_notes *notes) {
   }
   notes->unasked = m->unasked.at;
   notes->n_unasked = m->unasked.n;
+  notes->claim_start = m->claim_start;
   notes->n_asserts = different(&spans);
   for (uint32_t i = 0; i < m->n_properties; i++)
     notes->n_asserts += m->property[i].is_assertion;

@@ -108,7 +108,7 @@ static void put_special(struct writer *w, const struct ir_expr *e) {
       [IR_ROOM] = "room",         [IR_POLL] = "poll",         [IR_ELSE] = "else",
       [IR_TIMEOUT] = "timeout",   [IR_SELF] = "self",         [IR_DROP] = "_",
       [IR_CHECKED] = "",          [IR_MATCH] = "eval",        [IR_LOCATED] = "at",
-      [IR_FOREIGN] = "of",        [IR_NUMBER] = "number"};
+      [IR_FOREIGN] = "of",        [IR_NUMBER] = "number",     [IR_ALIVE] = "alive"};
   if (e->span.source)
     put(w, source_squeeze(w->arena, e->span, TEXT_MOST / 4));
   else if (e->kind == IR_CHECKED || e->kind == IR_EXCLUSIVE)

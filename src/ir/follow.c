@@ -52,6 +52,9 @@ static uint32_t index_of(const struct way *w, const struct ir_variable *v) {
 
 /* Variables that another process writes, by a reference into this one, are never known. */
 static bool is_foreign(const struct ir_model *m, const struct ir_variable *v) {
+  for (uint32_t i = 0; m->embedded != NULL && i < m->embedded->views.n; i++)
+    if (m->embedded->views.at[i]->variable == v && m->embedded->views.at[i]->escapes)
+      return true;
   for (uint32_t p = 0; p < m->n_processes; p++)
     for (uint32_t i = 0; i < m->process[p]->n_edges; i++)
       for (uint32_t k = 0; k < m->process[p]->edge[i].n_effects; k++) {

@@ -68,7 +68,7 @@ static void note_edge(const struct scan *s, const struct ir_process *p,
     note(s, p, e->operation->value[i], NULL);
 }
 
-static bool is_single(const struct ir_model *m, const struct ir_process *p) {
+bool ir_is_single(const struct ir_model *m, const struct ir_process *p) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < m->n_active; i++)
     n += m->active[i] == p;
@@ -97,11 +97,14 @@ struct follow_globals *follow_globals(const struct ir_model *m) {
       note(&s, p, p->start[i].target, NULL);
   }
   for (uint32_t i = 0; i < m->n_globals; i++) {
+    if (m->claim_start != 0 &&
+        m->changes.at[m->claim_start - 1].effect->target->variable == m->global[i])
+      continue; /* its initial value depends on the search */
     const struct writers *w = &s.writer[i];
     struct ir_range fits = ir_type_range(m->global[i]->type);
     if (!w->written || !is_plain(m, m->global[i]))
       continue;
-    if (!w->several && is_single(m, w->only))
+    if (!w->several && ir_is_single(m, w->only))
       *ARENA_PUSH(m->arena, found) = (struct follow_global){m->global[i], w->only};
     else if (!w->varies && w->value >= fits.low && w->value <= fits.high)
       *ARENA_PUSH(m->arena, found) = (struct follow_global){m->global[i], NULL};

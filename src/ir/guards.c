@@ -197,9 +197,10 @@ bool guards_wait(const struct ir_edge *e) {
   return first != NULL && first->kind == IR_TIMEOUT;
 }
 
-bool guards_are_tried_last(const struct ir_edge *const *edge, uint32_t n) {
+bool guards_are_tried_last(const struct ir_process *p, const struct ir_edge *const *edge,
+                           uint32_t n) {
   for (uint32_t i = 0; i < n; i++)
     if (edge[i]->escape || (edge[i]->guard && edge[i]->guard->kind == IR_ELSE))
       return true;
-  return false;
+  return p->is_deterministic && n > 1;
 }

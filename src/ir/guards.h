@@ -31,6 +31,7 @@ void guards_add(struct guards *, const struct ir_edge *);
  */
 bool guards_wait(const struct ir_edge *);
 /* Whether some of these edges of one location are tried only if others are not executable. */
-bool guards_are_tried_last(const struct ir_edge *const *edge, uint32_t n);
+bool guards_are_tried_last(const struct ir_process *p, const struct ir_edge *const *edge,
+                           uint32_t n);
 
 #endif

@@ -223,6 +223,7 @@ static struct wide wide_at(const struct ir_expr *e, uint32_t depth) {
   case IR_ROOM:
     return (struct wide){0, 1 << 24};
   case IR_AT:
+  case IR_ALIVE:
   case IR_LOCATED:
   case IR_ENABLED:
   case IR_STUCK:

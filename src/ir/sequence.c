@@ -7,6 +7,7 @@
  * group of slots; so are the conditions of the other edges of a location, where an edge is only
  * tried if they fail.
  */
+#include "ir/guards.h"
 #include "ir/touch.h"
 
 struct both { /* groups, as items */
@@ -173,13 +174,6 @@ static const struct both *from_on(struct touch_shared *s, const struct ir_seat *
 /* ---- actions ------------------------------------------------------------------------- */
 
 /* Where an edge is only tried if others are not executable, it reads what they ask. */
-static bool needs_others(const struct ir_edge *const *edge, uint32_t n) {
-  for (uint32_t i = 0; i < n; i++)
-    if (edge[i]->escape || (edge[i]->guard && edge[i]->guard->kind == IR_ELSE))
-      return true;
-  return false;
-}
-
 static void make_others(struct touch_shared *s, const struct touch *action,
                         const struct ir_edge *const *edge, uint32_t n) {
   struct touch t = *action;
@@ -187,7 +181,8 @@ static void make_others(struct touch_shared *s, const struct touch *action,
   t.writes = NULL;
   s->others.n = 0;
   set_begin(&s->others);
-  for (uint32_t i = 0; i < n && needs_others(edge, n); i++) {
+  const bool needed = guards_are_tried_last(t.seat->process, edge, n);
+  for (uint32_t i = 0; i < n && needed; i++) {
     touch_condition(&t, edge[i]);
     if (touch_is_rendezvous(&t, edge[i]->operation))
       touch_everything(&t, t.reads);

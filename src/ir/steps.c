@@ -181,7 +181,7 @@ static void plain_rows(struct steps *s, const struct ir_actions *actions, uint32
 static void touch_others(struct steps *s, uint32_t location) {
   const struct ir_process *p = s->seat.seat->process;
   uint32_t first = s->begin[p->index][location], end = s->begin[p->index][location + 1];
-  if (!guards_are_tried_last(&s->edge[p->index][first], end - first))
+  if (!guards_are_tried_last(p, &s->edge[p->index][first], end - first))
     return;
   s->marks.negative = true;
   for (uint32_t i = first; i < end; i++)
@@ -192,7 +192,8 @@ static void touch_others(struct steps *s, uint32_t location) {
 /* Whether other edges of its location are looked at before this one. */
 static bool is_tried_late(const struct steps *s, const struct ir_edge *e) {
   const uint32_t *begin = s->begin[s->seat.seat->process->index];
-  return guards_are_tried_last(&s->edge[s->seat.seat->process->index][begin[e->from]],
+  return guards_are_tried_last(s->seat.seat->process,
+                               &s->edge[s->seat.seat->process->index][begin[e->from]],
                                begin[e->from + 1] - begin[e->from]);
 }
 

@@ -221,6 +221,7 @@ void touch_expr(struct touch *t, const struct ir_expr *e) {
     break;
   case IR_LIVE:
   case IR_NUMBER:
+  case IR_ALIVE:
     touch_living(t, t->reads);
     break;
   case IR_LAST:

@@ -99,6 +99,7 @@ struct ir_channel {
  *                                    live instance of the template
  *  NUMBER        process, a          the number of that process, a NULL as there; not live:
  *                                    model error
+ *  ALIVE         process, a          1 if that process is a live instance, else 0
  *  LOCATED       process, a, location  1 if process number a (NULL: the first live instance)
  *                                    is an instance of the template at the location, else 0
  *  PLACE         a                   a number for the control location of process number a;
@@ -160,6 +161,7 @@ enum ir_expr_kind {
   IR_LAST,
   IR_FOREIGN,
   IR_NUMBER,
+  IR_ALIVE,
   IR_LOCATED,
   IR_PLACE,
   IR_ENABLED,

@@ -63,10 +63,8 @@ static bool formula_claim(struct arena *arena, struct diag *diag, const struct s
 }
 
 static bool automaton_claim(struct arena *arena, struct diag *diag, const struct source *source,
-                            const struct language_atoms *atoms, struct claim *claim) {
-  const struct hoa *hoa = hoa_read(arena, diag, source);
-  if (hoa == NULL)
-    return false;
+                            const struct hoa *hoa, const struct language_atoms *atoms,
+                            struct claim *claim) {
   if (hoa->buchi->n_states > MOST_STATES || hoa->buchi->n_edges > MOST_EDGES) {
     diag_error(diag, (struct span){source, 0, 0},
                "the automaton has more than %d states or %d edges", MOST_STATES, MOST_EDGES);
@@ -80,28 +78,45 @@ static bool automaton_claim(struct arena *arena, struct diag *diag, const struct
   }
   *claim = (struct claim){.kind = CLAIM_AUTOMATON,
                           .name = source->name,
-                          .what = arena_printf(arena, "automaton %s", source->name),
+                          .alias = source->name,
                           .n_atoms = hoa->n_atoms,
                           .stutters = hoa->stutter_invariant};
   ltl_claim_take(hoa->buchi, claim);
   return true;
 }
 
-/* ---- models that are no ir -------------------------------------------------------------- */
+static void push(struct arena *arena, struct language_claims *claims, struct claim *claim) {
+  claim->first_atom = claims->n_atoms;
+  claims->n_atoms += claim->n_atoms;
+  *ARENA_PUSH(arena, claims) = *claim;
+}
 
+/* Adds the claim of a formula, or one for each automaton of a file: FILE, FILE#2 and so on. */
 static bool take(struct arena *arena, struct diag *diag, const struct source *source,
                  const struct language_atoms *atoms, struct language_claims *claims,
                  bool is_formula) {
   struct claim claim;
-  if (!(is_formula ? formula_claim(arena, diag, source, atoms, &claim)
-                   : automaton_claim(arena, diag, source, atoms, &claim)))
-    return false;
-  claim.first_atom = claims->n_atoms;
-  claims->n_atoms += claim.n_atoms;
-  *ARENA_PUSH(arena, claims) = claim;
   claims->hash = XXH3_64bits_withSeed(source->text, source->length, claims->hash);
-  return true;
+  if (is_formula) {
+    if (!formula_claim(arena, diag, source, atoms, &claim))
+      return false;
+    push(arena, claims, &claim);
+    return true;
+  }
+  uint32_t n = 0;
+  for (const struct hoa *hoa = hoa_read(arena, diag, source); hoa != NULL; hoa = hoa->next) {
+    if (!automaton_claim(arena, diag, source, hoa, atoms, &claim))
+      return false;
+    claim.continues_file = n++ > 0;
+    if (claim.continues_file)
+      claim.name = arena_printf(arena, "%s#%u", source->name, n);
+    claim.what = arena_printf(arena, "automaton %s", claim.name);
+    push(arena, claims, &claim);
+  }
+  return n > 0;
 }
+
+/* ---- models that are no ir -------------------------------------------------------------- */
 
 bool language_read_claims(struct arena *arena, struct diag *diag,
                           const struct language_options *how,
@@ -135,36 +150,35 @@ struct asking {
 static bool add_condition(void *context, struct diag *diag, const struct source *text,
                           struct span span) {
   const struct asking *a = context;
-  struct ir_expr *condition = a->language->read(a->model, diag, text);
+  struct ir_expr *condition = a->language->read_atom != NULL
+                                  ? a->language->read_atom(a->model, diag, text)
+                                  : a->language->read(a->model, diag, text);
   if (condition != NULL)
     ir_add_atom(a->model, text->text, span, condition);
   return condition != NULL;
 }
 
 static bool add_claim(const struct language *language, struct ir_model *model,
-                      struct diag *diag, const struct source *source,
-                      bool (*make)(struct arena *, struct diag *, const struct source *,
-                                   const struct language_atoms *, struct claim *)) {
+                      struct diag *diag, const struct source *source, bool is_formula) {
   struct asking asking = {language, model};
   const struct language_atoms atoms = {&asking, add_condition};
-  const uint32_t first = model->atoms.n;
-  struct claim claim;
-  if (!make(model->arena, diag, source, &atoms, &claim))
+  struct language_claims claims = {.n_atoms = model->atoms.n, .hash = model->hash};
+  if (!take(model->arena, diag, source, &atoms, &claims, is_formula))
     return false;
-  claim.first_atom = first;
-  *ARENA_PUSH(model->arena, &model->claims) = claim;
-  model->hash = XXH3_64bits_withSeed(source->text, source->length, model->hash);
+  for (uint32_t i = 0; i < claims.n; i++)
+    *ARENA_PUSH(model->arena, &model->claims) = claims.at[i];
+  model->hash = claims.hash;
   return true;
 }
 
 bool language_add_formula(const struct language *language, struct ir_model *model,
                           struct diag *diag, const struct source *source) {
-  return add_claim(language, model, diag, source, formula_claim);
+  return add_claim(language, model, diag, source, true);
 }
 
 bool language_add_automaton(const struct language *language, struct ir_model *model,
                             struct diag *diag, const struct source *source) {
-  return add_claim(language, model, diag, source, automaton_claim);
+  return add_claim(language, model, diag, source, false);
 }
 
 bool language_is_automaton(const char *name) {

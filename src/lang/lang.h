@@ -40,6 +40,8 @@ struct language_options {
   bool lists;        /* and will often list the states before one, not only count them */
   const struct cairn_model *functions; /* of models in C: there already; NULL: see the text */
   uint32_t token_bits; /* nets: of places without a proven bound; 0: the least */
+  bool unrevised; /* read by revision 0 of the language's rules, for a trail or a checkpoint
+                   * that was written under it; see ir_model.is_revised */
 };
 
 /* What the command line asks of each state: a condition, or a number. */
@@ -91,6 +93,8 @@ struct language {
   /* Parses an expression over the model's names (local ones as the language writes them:
    * Process.name, Process[0]:name). NULL if there were errors. */
   struct ir_expr *(*read)(struct ir_model *, struct diag *, const struct source *);
+  /* The same for a proposition of a formula or an automaton. NULL: use `read`. */
+  struct ir_expr *(*read_atom)(struct ir_model *, struct diag *, const struct source *);
 
   /* Nothing more will be read for the model: gives back what only reading needs. NULL: there is
    * nothing. May be called again. */
@@ -144,9 +148,8 @@ struct language_claims {
 bool language_read_claims(struct arena *, struct diag *, const struct language_options *,
                           const struct language_atoms *, struct language_claims *);
 
-/* A Büchi automaton in the Hanoi omega-automata format whose propositions are expressions of
- * this language: the model gets it as a claim with the name of the source. False if there were
- * errors. */
+/* Adds a claim for each automaton of a text in the Hanoi omega-automata format, whose
+ * propositions are expressions of this language. False if there were errors. */
 bool language_add_automaton(const struct language *, struct ir_model *, struct diag *,
                             const struct source *);
 /* Whether the name of a claim is that of a file with an automaton. */

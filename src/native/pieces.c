@@ -11,6 +11,7 @@
 
 #include "native/compile/reason.h"
 #include "native/compile/users.h"
+#include "native/untracked.h"
 
 #include "base/guard.h"
 #include "ir/embedded.h"
@@ -22,6 +23,7 @@ struct pieces {
   struct ts_pieces door; /* first: the compiled model gives it back */
   struct budget *budget;
   struct users_code code;
+  struct untracked *untracked; /* NULL: the text has no memory of its own */
   const struct pieces_table *table;
 };
 
@@ -51,6 +53,8 @@ static uint32_t call(const struct ts_pieces *door, uint32_t piece, uint8_t *row,
                       .live = live,
                       .value = value};
   const enum guard_crash crash = guard_call(call_piece, &c);
+  if (p->untracked != NULL)
+    untracked_after_call(p->untracked, piece);
   if (crash == GUARD_STOPPED)
     return TS_PIECE_STOPPED;
   return crash != GUARD_FINE ? (uint32_t)crash : c.holds ? 0 : TS_PIECE_REFUSED;
@@ -61,6 +65,7 @@ static uint32_t call(const struct ts_pieces *door, uint32_t piece, uint8_t *row,
 static void pieces_close(void *context) {
   struct pieces *p = context;
   guard_close();
+  untracked_close(p->untracked);
   users_free(&p->code, p->budget);
 }
 
@@ -175,6 +180,11 @@ bool pieces_open(struct ir_model *model, const struct native_options *options,
   p->table = users_symbol(&p->code);
   if (!start(model, p, failure))
     return false;
+  if (model->embedded->has_memory) {
+    p->untracked = untracked_open(model, &p->code, p->budget);
+    p->table->regions(untracked_region, p->untracked);
+    untracked_snapshot(p->untracked);
+  }
   model->embedded->loaded = p;
   return true;
 }
@@ -188,6 +198,13 @@ void pieces_place(struct ir_model *model) {
   }
   for (uint32_t k = 0; k < c->kept.n; k++)
     p->table->at[c->views.n + k] = c->kept.at[k].variable->offset;
+  if (c->claim_count != NULL)
+    p->table->at[c->views.n + c->kept.n] = c->claim_count->offset;
+  for (uint32_t i = 0; i < model->n_slots; i++) {
+    const struct ir_slot *slot = &model->slot[i];
+    p->table->slot[i][0] = slot->offset;
+    p->table->slot[i][1] = slot->n_seats == 1 ? slot->seat[0].process->index + 1 : 0;
+  }
 }
 
 const struct ts_range *pieces_unmatched(const struct ir_model *model, uint32_t *n) {
@@ -204,4 +221,9 @@ const struct ts_range *pieces_unmatched(const struct ir_model *model, uint32_t *
 
 const struct ts_pieces *pieces_door(const struct ir_model *model) {
   return &((const struct pieces *)model->embedded->loaded)->door;
+}
+
+struct ts_memory *pieces_memory(const struct ir_model *model) {
+  const struct pieces *p = model->embedded->loaded;
+  return p->untracked == NULL ? NULL : untracked_interface(p->untracked);
 }

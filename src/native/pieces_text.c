@@ -91,17 +91,92 @@ static void put_tracked(struct text *t, const struct ir_embedded *c, bool in) {
   }
 }
 
+static void put_view(struct text *t, const struct ir_view *v, bool in) {
+  if (is_alike(v))
+    put_copy(t, v, in);
+  else
+    put_cells(t, v, in);
+}
+
+/* Whether it is a local variable that other processes may reach through a pointer. */
+static bool is_shared(const struct ir_view *v) {
+  return v->escapes && v->variable->owner != NULL;
+}
+
+/* Whether the process type has shared variables and may have several instances. */
+static bool has_frames(const struct ir_model *m, uint32_t index) {
+  const struct ir_embedded *c = m->embedded;
+  for (uint32_t i = 0; i < c->views.n; i++)
+    if (is_shared(c->views.at[i]) && c->views.at[i]->variable->owner->index == index)
+      return !ir_is_single(m, m->process[index]);
+  return false;
+}
+
+/* Such a process type has one C structure per process number, so that pointers
+ * tell instances apart. The last one is used only to compute initial values. */
+static void put_frames(struct text *t, const struct ir_model *m) {
+  text_printf(t, "static unsigned cairn_pid = %u;\n", IR_MAX_LIVE);
+  for (uint32_t i = 0; i < m->n_processes; i++) {
+    const bool many = has_frames(m, i);
+    text_printf(t, "#define CAIRN_FRAMES_%u cairn_frames_%u[%u]\n", i, i,
+                many ? IR_MAX_LIVE + 1 : 1);
+    text_printf(t, "#define cairn_p%u cairn_frames_%u[%s]\n", i, i, many ? "cairn_pid" : "0");
+  }
+}
+
+/* A c_state pointer that is initialised to a variable of its own process points into the last
+ * structure at first. */
+static void put_rebase(struct text *t, const struct ir_view *v) {
+  const uint32_t p = v->variable->owner->index;
+  text_printf(t,
+              "  if (sizeof %s == sizeof cairn_offset) {\n"
+              "    memcpy(&cairn_offset, &%s, sizeof cairn_offset);\n"
+              "    cairn_offset -= (uintptr_t)&cairn_frames_%u[%u];\n",
+              v->path, v->path, p, IR_MAX_LIVE);
+  text_printf(t,
+              "    if (cairn_offset < sizeof cairn_p%u) {\n"
+              "      cairn_offset += (uintptr_t)&cairn_p%u;\n"
+              "      memcpy(&%s, &cairn_offset, sizeof cairn_offset);\n    }\n  }\n",
+              p, p, v->path);
+}
+
+/* The function that copies the shared variables of all live processes. */
+static void put_share(struct text *t, const struct ir_model *m, bool in) {
+  const struct ir_embedded *c = m->embedded;
+  text_printf(t, "static void cairn_share_%s(uchar *cairn_row, unsigned cairn_live) {\n",
+              in ? "in" : "out");
+  text_puts(t, "  const unsigned cairn_self = cairn_pid;\n  uintptr_t cairn_offset;\n"
+               "  for (cairn_pid = 0; cairn_pid < cairn_live; cairn_pid++) {\n"
+               "  unsigned cairn_frame = cairn_slot[cairn_pid][0];\n"
+               "  unsigned cairn_type = cairn_slot[cairn_pid][1];\n"
+               "  if (cairn_type == 0) cairn_type = cairn_row[cairn_frame];\n");
+  for (uint32_t i = 0; i < c->views.n; i++) {
+    const struct ir_view *v = c->views.at[i];
+    if (!is_shared(v))
+      continue;
+    text_printf(t, "  if (cairn_type == %u) {\n", v->variable->owner->index + 1);
+    put_view(t, v, in);
+    if (in && v->is_opaque && has_frames(m, v->variable->owner->index))
+      put_rebase(t, v);
+    text_puts(t, "  }\n");
+  }
+  text_puts(t, "  }\n  cairn_pid = cairn_self;\n}\n");
+}
+
 static void put_members(struct text *t, const struct ir_embedded *c,
                         const struct ir_piece *piece, bool in) {
+  bool shares = false;
   if (in)
     put_tracked(t, c, in);
   for (uint32_t i = 0; i < piece->n_views; i++) {
     const struct ir_view *v = piece->view[i];
-    if (is_alike(v))
-      put_copy(t, v, in);
+    if (is_shared(v))
+      shares = true;
     else
-      put_cells(t, v, in);
+      put_view(t, v, in);
   }
+  if (shares)
+    text_printf(t, "  cairn_share_%s(cairn_row, cairn_live);\n", in ? "in" : "out");
   if (!in)
     put_tracked(t, c, in);
 }
@@ -133,7 +208,9 @@ static void put_piece(struct text *t, const struct ir_embedded *c,
               "static int cairn_piece_%u(uchar *cairn_row, unsigned cairn_frame, unsigned "
               "cairn_self,\n    unsigned cairn_live, int *cairn_value) {\n",
               piece->number);
-  text_puts(t, "  now._nr_pr = (uchar)cairn_live;\n");
+  text_puts(t, "  cairn_pid = cairn_self;\n  now._nr_pr = (uchar)cairn_live;\n");
+  if (c->claim_count != NULL)
+    text_printf(t, "  now._nr_pr += cairn_row[cairn_at[%u]];\n", c->views.n + c->kept.n);
   if (piece->process != NULL)
     text_printf(t, "  cairn_p%u._pid = (uchar)cairn_self;\n", piece->process->index);
   put_members(t, c, piece, true);
@@ -187,10 +264,32 @@ static void put_begin(struct text *t, const struct ir_embedded *c) {
   text_puts(t, "  default: break;\n  }\n}\n");
 }
 
+/* See pieces_table.regions. */
+static void put_regions(struct text *t, const struct ir_model *m) {
+  static const char *const own[] = {"now", "cairn_pid", "cairn_at", "cairn_slot"};
+  text_puts(t, "typedef void cairn_region(void *, const void *, size_t, int);\n"
+               "static void cairn_regions(cairn_region *cairn_f, void *cairn_c) {\n"
+               "  struct cairn_block *cairn_b = cairn_pinned;\n"
+               "  cairn_is_running = 1;\n"
+               "  for (; cairn_b != 0; cairn_b = cairn_b->of_library[0])\n"
+               "    cairn_f(cairn_c, cairn_b, sizeof *cairn_b + cairn_b->size, 1);\n");
+  for (size_t i = 0; i < sizeof own / sizeof *own; i++)
+    text_printf(t, "  cairn_f(cairn_c, &%s, sizeof %s, 0);\n", own[i], own[i]);
+  for (uint32_t i = 0; i < m->n_processes; i++)
+    text_printf(t, "  cairn_f(cairn_c, cairn_frames_%u, sizeof cairn_frames_%u, 0);\n", i, i);
+  for (uint32_t k = 0; k < m->embedded->kept.n; k++)
+    if (m->embedded->kept.at[k].address != NULL)
+      text_printf(t, "  cairn_f(cairn_c, %s, cairn_size[%u], 0);\n",
+                  m->embedded->kept.at[k].address, k);
+  text_puts(t, "}\n");
+}
+
 void pieces_text(const struct ir_model *model, struct text *t) {
   const struct ir_embedded *c = model->embedded;
+  text_puts(t, "#define CAIRN_RESTORES_HEAP\n");
   text_puts(t, users_prologue);
   text_puts(t, head);
+  put_frames(t, model);
   for (uint32_t i = 0; i < c->parts.n; i++) {
     put_line(t, c->parts.at[i].span);
     text_puts(t, c->parts.at[i].text);
@@ -198,9 +297,13 @@ void pieces_text(const struct ir_model *model, struct text *t) {
   }
   text_printf(t, "static unsigned cairn_at[%u], cairn_size[%u];\n", c->views.n + c->kept.n + 1,
               c->kept.n + 1);
+  text_printf(t, "static unsigned cairn_slot[%u][2];\n", IR_MAX_LIVE);
+  put_share(t, model, true);
+  put_share(t, model, false);
   for (uint32_t i = 0; i < c->pieces.n; i++)
     put_piece(t, c, c->pieces.at[i]);
   put_begin(t, c);
+  put_regions(t, model);
   text_puts(
       t, "static int (*const cairn_call[])(uchar *, unsigned, unsigned, unsigned, int *) = {");
   for (uint32_t i = 0; i < c->pieces.n; i++)
@@ -210,7 +313,8 @@ void pieces_text(const struct ir_model *model, struct text *t) {
               "const struct {\n  unsigned version;\n  unsigned *at, *size;\n"
               "  void (*begin)(void);\n  void (*initial)(unsigned, uchar *);\n"
               "  int (*const *call)(uchar *, unsigned, unsigned, unsigned, int *);\n"
+              "  unsigned (*slot)[2];\n  void (*regions)(cairn_region *, void *);\n"
               "} cairn_pieces = {%u, cairn_at, cairn_size, cairn_begin, cairn_initial, "
-              "cairn_call};\n",
+              "cairn_call, cairn_slot, cairn_regions};\n",
               PIECES_VERSION);
 }

@@ -4,6 +4,7 @@
 #include "report/value.h"
 
 #include "base/array.h"
+#include "ts/memory.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -80,6 +81,7 @@ bool inside_read(struct inside *in, const struct ts *ts, const uint8_t *state, u
   for (;;) {
     in->trace.n = 0;
     in->trace.last = TS_NONE;
+    ts_memory_request(ts, TS_MEMORY_REWIND);
     if (!ts_fire_traced(ts, state, length, event, &edge, in->row, &in->trace))
       return false;
     if (in->trace.n <= in->trace.capacity)

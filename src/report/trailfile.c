@@ -28,7 +28,8 @@ static void write_texts(FILE *out, const char *word, const char *const *text, ui
 }
 
 void trailfile_write_head(FILE *out, const struct trailfile *trail) {
-  const int format = trail->merges && trail->merging != TS_MERGE_LEGACY ? 4 : 3;
+  const int format =
+      (trail->merges || trail->is_revised) && trail->merging != TS_MERGE_LEGACY ? 4 : 3;
   fprintf(out, "cairn trail %d\nmodel %016llx ", format, (unsigned long long)trail->model_hash);
   write_escaped(out, trail->model);
   fputc('\n', out);

@@ -20,9 +20,9 @@
  *
  * In names and expressions control bytes and backslashes are written \xHH.
  * The hash covers the text, the options and the invariants, so a trail fits one model only.
- * Version 3 differs only in that "merge" means TS_MERGE_LEGACY, and is written unless 4 is
- * needed. Versions 1 and 2, which are still read, have no claims and cycles, and 1 has no
- * options.
+ * Version 3 is read with TS_MERGE_LEGACY and revision 0 of the language, and is written where
+ * neither matters. Versions 1 and 2, which are still read, have no claims and cycles, and 1 has
+ * no options.
  */
 #ifndef CAIRN_REPORT_TRAILFILE_H
 #define CAIRN_REPORT_TRAILFILE_H
@@ -45,6 +45,7 @@ struct trailfile {
   uint32_t places;           /* as of struct ts_shape */
   bool merges;               /* statements are merged */
   enum ts_merging merging;   /* by this rule */
+  bool is_revised;           /* for writing: the model means something else under format 3 */
   struct search_error error; /* with the trail; its events live in the arena */
 };
 

@@ -16,6 +16,7 @@
 #include "base/guard.h"
 #include "base/sink.h"
 
+#include "ts/memory.h"
 #include "ts/unmatched.h"
 
 #include <assert.h>
@@ -230,6 +231,7 @@ static void run(const struct ts *ts, const struct search_options *options,
   const struct guard_stop outer = guard_stop_by((struct guard_stop){worker_asks_to_stop, &w});
   const struct sink *resume = options->checkpoint.resume;
   if (open_parts(&s)) {
+    ts_memory_request(ts, TS_MEMORY_RESET);
     if (ts->remembers != NULL)
       unmatched_begin(ts->remembers, w.order != NULL && rules_is_path(w.order));
     w.engine->run(&w);

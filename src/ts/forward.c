@@ -102,5 +102,6 @@ void forward_open(struct forward *f, const struct ts *inner) {
   f->ts.shape = inner->shape;
   f->ts.self = f;
   f->ts.remembers = inner->remembers;
+  f->ts.memory = inner->memory;
   atomic_init(&f->ts.code, &f->code);
 }

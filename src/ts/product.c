@@ -339,7 +339,11 @@ static int32_t product_successors(const struct ts *ts, const uint8_t *state, uin
 static uint32_t product_initial(const struct ts *ts, uint32_t which, uint8_t *row) {
   const struct product *p = product_of(ts);
   put_claim(row, p->automaton->initial);
-  return ts_code(p->system)->initial(p->system, which, row + PRODUCT_BYTES) + PRODUCT_BYTES;
+  const uint32_t length = ts_code(p->system)->initial(p->system, which, row + PRODUCT_BYTES);
+  const uint32_t start = ts_notes(p->system->shape)->claim_start;
+  if (start != 0 && p->automaton->kind != CLAIM_ACCEPTANCE)
+    ts_code(p->system)->change(p->system, row + PRODUCT_BYTES, length, start - 1);
+  return length + PRODUCT_BYTES;
 }
 
 /* The system's properties, then that the claim is in no state that is an error. */
@@ -417,6 +421,7 @@ static struct product *make(struct arena *arena, const struct ts *system,
                               claim_parts(arena, budget, automaton));
   p->ts.self = p;
   p->ts.remembers = system->remembers;
+  p->ts.memory = system->memory;
   atomic_init(&p->ts.code, &p->code);
   return p;
 }

@@ -201,7 +201,9 @@ struct ts_notes {
   const struct ts_explain *explain; /* ts/explain.h, or NULL */
   const char *const *unasked;       /* names of claims that were not taken from the text */
   uint32_t n_unasked;
-  uint32_t n_asserts;               /* assertions in the text */
+  uint32_t
+      claim_start;    /* the change that a claim makes to the initial state, plus 1; 0: none */
+  uint32_t n_asserts; /* assertions in the text */
   bool has_accepting, has_progress; /* labels, in processes of the system */
   uint32_t n_places;                /* of control, in statements */
   uint32_t n_statements, n_prints, n_channels, n_symbols;
@@ -276,6 +278,7 @@ struct ts {
   /* The one around the model that remembers something of the states that it was asked about
    * (ts/unmatched.h): a search begins with nothing. NULL: there is none. */
   struct ts *remembers;
+  struct ts_memory *memory; /* ts/memory.h; NULL: the model has none */
 };
 
 static inline const struct ts_code *ts_code(const struct ts *ts) {

@@ -129,5 +129,42 @@ def check_both_searches_of_a_formula_resume(t):
             assert [c["stored"] for c in t.check(*given, "--resume", states, status=1)["claims"]] == whole
 
 
+def check_c_pointers_reach_model_variables(t):
+    for model in ("c_decl { int *p; } int x; init { c_code { p = &now.x; }; x = 2; c_code { *p += 5; };"
+                  " assert(x OP 7) }",
+                  "c_decl { int *p; } int a[2]; init { c_code { p = now.a; }; a[1] = 7; assert(c_expr { p[1] OP 7 }) }",
+                  "c_decl { int *p[2]; } byte n; active [2] proctype A() { int v; c_code { p[PA->_pid] = &PA->v; };"
+                  " n++; n == 2; c_code { *p[1 - PA->_pid] = 7; }; v; assert(v OP 7); end: false }"):
+        for compiler in "tcc", "cc":
+            for operator, status in ("==", 0), ("!=", 1):
+                name = t.file('a "b"\n.pml', model.replace("OP", operator))
+                t.check(name, "--allow-c", "--compiler", compiler, "--trail", "m.trail", status=status)
+            t.run("trail", "--allow-c", name, "m.trail")
+
+
+def check_only_untracked_c_memory_is_warned_of(t):
+    for compiler in "tcc", "cc":
+        for track in "", 'c_track "&n" "sizeof n"':
+            t.file("m.pml", "c_decl { int n; }\n%s\ninit { c_code { n++; }; assert(c_expr { n == 1 }) }" % track)
+            said = t.run("check", "m.pml", "--allow-c", "--compiler", compiler, "--ltl", "<> false || [] true").stderr
+            assert ("c_track" in said) == (not track), said
+
+
+def check_a_d_proctype_must_be_deterministic(t):
+    for guard, status in ("x >= 2", 0), ("x >= 1", 1):
+        t.file("m.pml", "byte x; active D_proctype A() { do :: x < 2 -> x++ :: %s -> break od }" % guard)
+        for reduce in "none", "auto":
+            t.check("m.pml", "--reduce", reduce, "--trail", "m.trail", status=status)
+    assert "non-determinism" in t.run("trail", "m.pml", "m.trail").stdout
+
+
+def check_unnamed_formulas_are_numbered_as_in_spin(t):
+    t.file("m.pml", "bit x; init { x = 1 } ltl named { <> x } ltl { <> x } ltl { [] !x }")
+    t.check("m.pml", "--claim", "ltl_0")
+    for name in "ltl_1", "ltl_2":
+        assert t.check("m.pml", "--claim", name, "--trail", "m.trail", status=1)["claims"][0]["name"] == "ltl_1"
+        t.run("trail", "m.pml", "m.trail")
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

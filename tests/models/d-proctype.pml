@@ -1,7 +1,5 @@
-// That it is deterministic is not checked, and so said.
-// expect: inconclusive states=14 events=14
-// options: --property safety
-// expect: verified states=14 events=14
+// Two options are executable at once.
+// expect: model-error
 byte x;
 active D_proctype A() {
   do

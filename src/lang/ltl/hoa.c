@@ -367,10 +367,33 @@ static bool finish(struct reader *r) {
   return check_stutter(r);
 }
 
+/* Skips --END--. False if no automaton follows. Other text is ignored with a warning, unless it
+ * may be part of an automaton. */
+static bool has_next(struct hoa_text *text) {
+  hoa_text_take(text);
+  const struct hoa_token t = text->token;
+  if (t.kind == HOA_T_END)
+    return false;
+  const char *rest = text->source->text + t.begin;
+  const size_t n = text->source->length - t.begin;
+  if (memmem(rest, n, "HOA", 3) != NULL || memmem(rest, n, "--END--", 7) != NULL)
+    return true;
+  diag_warning(text->diag, ((struct span){text->source, t.begin, t.end}),
+               "the text after --END-- is not an automaton and is ignored");
+  return false;
+}
+
 struct hoa *hoa_read(struct arena *arena, struct diag *diag, const struct source *source) {
-  struct reader r = {
-      .arena = arena, .text = {diag, source, hoa_token_at(source, 0)}, .n_states = UINT32_MAX};
-  r.hoa = ARENA_NEW(arena, struct hoa);
-  r.hoa->name = "";
-  return read_header(&r) && read_body(&r) && finish(&r) ? r.hoa : NULL;
+  struct hoa_text text = {diag, source, hoa_token_at(source, 0)};
+  struct hoa *first = NULL, **link = &first;
+  do {
+    struct reader r = {.arena = arena, .text = text, .n_states = UINT32_MAX};
+    *link = r.hoa = ARENA_NEW(arena, struct hoa);
+    r.hoa->name = "";
+    if (!read_header(&r) || !read_body(&r) || !finish(&r))
+      return NULL;
+    link = &r.hoa->next;
+    text = r.text;
+  } while (has_next(&text));
+  return first;
 }

@@ -18,11 +18,12 @@ struct hoa {
   uint32_t n_atoms;
   const char *atom[LTL_ATOMS];
   struct span place[LTL_ATOMS];
+  struct hoa *next; /* in the stream, or NULL */
 };
 
 #define HOA_STATES 1000000u
 
-/* The first automaton of the text. NULL after one message. */
+/* All automata of the text, as a list. NULL after one error. */
 struct hoa *hoa_read(struct arena *, struct diag *, const struct source *);
 
 #endif

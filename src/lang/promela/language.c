@@ -62,6 +62,15 @@ static struct ir_expr *read_expr(struct ir_model *model, struct diag *diag,
   return diag_errors(diag) > errors ? NULL : value;
 }
 
+static struct ir_expr *read_atom(struct ir_model *model, struct diag *diag,
+                                 const struct source *source) {
+  struct promela_lower *l = lower_of(model);
+  l->in_claim = true;
+  struct ir_expr *value = read_expr(model, diag, source);
+  l->in_claim = false;
+  return value;
+}
+
 /* What the checked model is made of are copies, and names, which stay. */
 static void finish(struct ir_model *model) {
   struct promela_model *tree = lower_of(model)->model;
@@ -79,5 +88,6 @@ const struct language language_promela = {
     .parse = parse,
     .recognises = recognises,
     .read = read_expr,
+    .read_atom = read_atom,
     .finish = finish,
 };

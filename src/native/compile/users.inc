@@ -20,12 +20,38 @@ struct cairn_block {
 #define CAIRN_GIVEN_BACK 0x5E8D27A1C40B93F6ull
 #define CAIRN_EDGE 16 /* bytes */
 
+/* For embedded C, whose memory is restored before each search. Blocks allocated during
+ * initialisation are listed and never released, so they keep their addresses. Later ones are
+ * counted: a block that outlives its step then shows as a change of static memory. */
+#ifdef CAIRN_RESTORES_HEAP
+static struct cairn_block *cairn_pinned;
+static volatile long cairn_is_running, cairn_blocks;
+
+static void cairn_allocated(struct cairn_block *block) {
+  block->of_library[0] = cairn_pinned;
+  block->of_library[1] = cairn_is_running ? NULL : block;
+  if (!cairn_is_running)
+    cairn_pinned = block;
+  cairn_blocks++;
+}
+
+static void cairn_release(struct cairn_block *block) {
+  cairn_blocks--;
+  if (block->of_library[1] == NULL)
+    free(block);
+}
+#else
+#define cairn_allocated(block) (void)0
+#define cairn_release free
+#endif
+
 static void *cairn_malloc(size_t size) {
   struct cairn_block *block = NULL;
   if (size < (size_t)-1 / 2)
     block = malloc(sizeof *block + size + CAIRN_EDGE);
   if (block == NULL)
     return NULL;
+  cairn_allocated(block);
   block->size = size;
   block->mark = CAIRN_IN_USE;
   for (int i = 0; i < CAIRN_EDGE; i++)
@@ -52,7 +78,7 @@ static void cairn_free(void *memory) {
     free(memory);
   } else {
     block->mark = CAIRN_GIVEN_BACK;
-    free(block);
+    cairn_release(block);
   }
 }
 

@@ -10,7 +10,7 @@ native_sources += files(
   'before_seats.c',
   'check.c',
   'cycle.c',
-  'door.c',
+  'determinism.c', 'door.c',
   'effect.c',
   'embedded.c',
   'emit.c',

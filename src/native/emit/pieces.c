@@ -60,8 +60,15 @@ void emit_c_code(struct emit *e, const struct emit_context *in,
   snprintf(value, sizeof value, "t%u", e->temps++);
   emit_line(e, "int32_t %s;", value);
   emit_piece(e, in, piece, in->work, value);
+  bool reaches_others = false;
   for (uint32_t i = 0; i < piece->n_views; i++)
-    if (piece->view[i]->variable->length > 0)
+    reaches_others |= piece->view[i]->escapes && piece->view[i]->variable->owner != NULL;
+  if (reaches_others) /* all live processes */
+    emit_line(e, "changed |= (BIT(FIRST_SLOT + LIVE(%s) - 1) << 1) - BIT(FIRST_SLOT);",
+              in->work);
+  for (uint32_t i = 0; i < piece->n_views; i++)
+    if (piece->view[i]->variable->length > 0 && (piece->view[i]->variable->owner == NULL ||
+                                                 piece->view[i]->variable->owner->n_seats > 0))
       emit_mark_written(e, piece->view[i]->variable->first_slot);
   for (uint32_t i = 0; i < c->kept.n; i++)
     if (c->kept.at[i].address != NULL && c->kept.at[i].variable->length > 0)

@@ -142,6 +142,9 @@ static void location_case(struct emit *e, struct steps *f, uint32_t i, uint32_t 
     emit_line(e, "uint32_t tried = 0;");
   if (escapes)
     emit_line(e, "uint32_t group = 0;");
+  const bool excludes = p->is_deterministic && end - i > 1;
+  if (excludes)
+    emit_line(e, "uint32_t options = 0;");
   for (uint32_t k = i; k < end; k++) {
     if (mode == EMIT_TAKING ? !may_take(e, sorted[k]) : !may_begin(e, sorted[k]))
       continue;
@@ -151,6 +154,7 @@ static void location_case(struct emit *e, struct steps *f, uint32_t i, uint32_t 
                           .mode = mode,
                           .asks = asks,
                           .escapes = escapes,
+                          .excludes = excludes,
                           .cycle = f->cycle[sorted[k] - p->edge] || mode == EMIT_TAKING};
     emit_edge_block(e, &s);
   }

@@ -79,8 +79,10 @@ static uint32_t foreign(struct emit *e, const struct emit_context *in,
 static void located(struct emit *e, const struct emit_context *in, const struct ir_expr *x) {
   char number[24];
   process_number(e, in, x, number, sizeof number);
-  text_printf(&e->expr, "(template_of(%s, %s) == %uu && ", in->now, number,
-              x->process->index + 1);
+  text_printf(&e->expr, "(template_of(%s, %s) == %uu%s", in->now, number, x->process->index + 1,
+              x->kind == IR_ALIVE ? ")" : " && ");
+  if (x->kind == IR_ALIVE)
+    return;
   char base[64];
   snprintf(base, sizeof base, "%s", in->now);
   emit_cell(&e->expr, base, x->process->location_bytes, false);
@@ -275,6 +277,7 @@ uint32_t emit_special(struct emit *e, const struct emit_context *in, const struc
   case IR_CHECKED:
     check_range(e, in, x);
     return 2;
+  case IR_MATCH:
   case IR_EXCLUSIVE: /* asked where the channel is used */
     emit_operand(e, in, x->a);
     return 1;
@@ -290,6 +293,7 @@ uint32_t emit_special(struct emit *e, const struct emit_context *in, const struc
   case IR_FOREIGN:
   case IR_NUMBER:
     return foreign(e, in, x);
+  case IR_ALIVE:
   case IR_LOCATED:
     located(e, in, x);
     return 3;
@@ -322,9 +326,6 @@ uint32_t emit_special(struct emit *e, const struct emit_context *in, const struc
     return 1;
   case IR_C_EXPR:
     return c_expr(e, in, x);
-  case IR_MATCH:
-    emit_operand(e, in, x->a);
-    return 1;
   default:
     text_puts(&e->expr, "0");
     return 0;

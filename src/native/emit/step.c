@@ -250,6 +250,7 @@ static void one_step(struct emit *e, const struct emit_context *in, const struct
     emit_line(e, "tried = 1;");
   if (s->escapes)
     emit_line(e, "group = %u;", s->edge->escape);
+  emit_sole_step(e, in, s);
   if (emit_is_held(s->process, s->edge))
     long_step(e, in, s);
   else
@@ -337,6 +338,7 @@ static void offer(struct emit *e, const struct emit_context *in, const struct em
             asked ? "who" : "~0ull");
   emit_line(e, "if (run->partner) run->reached[%u] = 1;",
             e->statement[p->index] + (uint32_t)(s->edge - p->edge));
+  emit_sole_offer(e, s);
   if (s->asks)
     emit_line(e, "tried |= run->partner;");
   if (s->escapes)

@@ -13,6 +13,7 @@ struct emit_step { /* one edge while it is printed */
   enum emit_mode mode;
   bool asks, escapes; /* the location has an ELSE; escapes */
   bool cycle;
+  bool excludes; /* no other edge of the location may be executable as well */
   uint32_t label;
   const struct emit_place *place; /* the channel at hand, or NULL; */
   const char *found;              /* and what names where the message is */
@@ -22,6 +23,12 @@ struct emit_step { /* one edge while it is printed */
  * stored; and by edge, in the order of the text, whether it closes a cycle of such. */
 bool emit_is_held(const struct ir_process *, const struct ir_edge *);
 bool *emit_cycles(struct emit *, const struct ir_process *, const struct ir_edge **sorted);
+
+/* determinism.c: code for an executable edge with `excludes`, which is a model error if an
+ * earlier edge was executable. The first goes before a step, the second after a rendezvous
+ * offer. */
+void emit_sole_step(struct emit *, const struct emit_context *, const struct emit_step *);
+void emit_sole_offer(struct emit *, const struct emit_step *);
 
 /* step.c: the components that an edge is known to change, as C text in out. */
 const char *emit_mask_text(const struct emit *, const struct ir_edge *, char out[48]);

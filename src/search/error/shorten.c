@@ -15,6 +15,8 @@
 
 #include "base/guard.h"
 
+#include "ts/memory.h"
+
 #include <string.h>
 
 enum {
@@ -130,7 +132,8 @@ static bool asks_to_stop(void *context) {
 void search_shorten_lasso(struct search *s) {
   struct search_trail *trail = &s->result->error.trail;
   /* What is not matched depends on where a state was entered first, and may not be met anew. */
-  if (s->options->as_found || trail->n_cycle == 0 || s->ts->remembers != NULL)
+  if (s->options->as_found || trail->n_cycle == 0 || s->ts->remembers != NULL ||
+      ts_memory_has_changed(s->ts))
     return;
   struct shorten d = {.search = s,
                       .trail = trail,

@@ -8,6 +8,8 @@
 #include "search/core.h"
 #include "search/error/walk.h"
 
+#include "ts/memory.h"
+
 #include <string.h>
 
 const uint8_t *worker_walk_initial(struct worker *w, uint32_t which, uint32_t *length) {
@@ -149,6 +151,7 @@ void search_confirm_trail(struct search *s) {
   bool found = true;
   if (result->error.kind == SEARCH_NO_ERROR)
     return;
+  ts_memory_request(s->ts, TS_MEMORY_RESET);
   if (result->error.trail.initial == TS_NONE && s->way.of != WAY_NONE && s->way.lasts)
     found = make_trail(s);
   if (found && result->error.trail.initial == TS_NONE)
@@ -160,6 +163,10 @@ void search_confirm_trail(struct search *s) {
                      !walk_replay(s->ts, &result->error.trail, &s->worker->walk, confirm_step,
                                   &confirmation) ||
                      !confirmation.holds)
-    result->internal_error = "the counterexample that was found does not replay: this is a "
-                             "fault of the model's code or of the search";
+    result->internal_error =
+        ts_memory_has_changed(s->ts)
+            ? "an error was found, but it does not replay with fresh C memory: add the C "
+              "variables that steps depend on to the state with c_track"
+            : "the counterexample that was found does not replay: this is a "
+              "fault of the model's code or of the search";
 }

@@ -2,6 +2,8 @@
 #include "search/error/walk.h"
 #include "search/core.h"
 
+#include "ts/memory.h"
+
 #include <string.h>
 
 bool walk_open(struct ts_batch *walk, size_t *bytes, const struct ts_shape *shape,
@@ -36,12 +38,14 @@ bool walk_replay(const struct ts *ts, const struct search_trail *trail, struct t
   uint8_t *row = walk_row(walk, WALK_PARENT), *next = walk_row(walk, WALK_CHILD);
   if (trail->initial >= ts->shape->n_initial)
     return false;
+  ts_memory_request(ts, TS_MEMORY_RESET);
   memset(row, 0, walk->stride);
   uint32_t length = ts_code(ts)->initial(ts, trail->initial, row);
   if (!step(context, 0, NULL, row, length))
     return true;
   for (uint32_t i = 0; i < trail->n_events; i++) {
     struct ts_edge edge;
+    ts_memory_request(ts, TS_MEMORY_MARK);
     if (!ts_fire(ts, row, length, trail->event[i], &edge, next))
       return false;
     if (!step(context, i + 1, &edge, next, edge.length))

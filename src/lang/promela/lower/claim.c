@@ -383,8 +383,8 @@ static bool is_chosen(const struct language_options *o, const char *name) {
 
 /* The same; what is not is noted. */
 static bool is_taken(struct promela_lower *l, const struct language_options *o,
-                     const char *name) {
-  const bool taken = is_chosen(o, name);
+                     const char *name, const char *alias) {
+  const bool taken = is_chosen(o, name) || (alias != NULL && is_chosen(o, alias));
   if (!taken)
     *ARENA_PUSH(l->arena, &l->ir.unasked) = name;
   return taken;
@@ -401,15 +401,18 @@ void lower_claims(struct promela_lower *l, const struct language_options *o) {
   const struct promela_model *model = l->model;
   struct claim claim;
   const char *why;
+  lower_name_formulas(l);
+  l->in_claim = true;
   for (uint32_t i = 0; i < model->formulas.n; i++)
-    if (is_taken(l, o, model->formulas.at[i]->name))
+    if (is_taken(l, o, model->formulas.at[i]->name, model->formulas.at[i]->alias))
       add(l, &claim, lower_formula(l, model->formulas.at[i], &claim, &why) ? NULL : why);
   for (uint32_t i = 0; i < model->proctypes.n; i++)
     if (model->proctypes.at[i]->kind == PROMELA_NEVER &&
-        is_taken(l, o, model->proctypes.at[i]->name)) {
+        is_taken(l, o, model->proctypes.at[i]->name, NULL)) {
       why = make_never(l, &l->frame[i], &claim);
       add(l, &claim, why);
     }
+  l->in_claim = false;
   if (o->acceptance && labels_accept(l))
     ir_add_acceptance(&l->ir, "a label 'accept'", (struct span){0}, accepted(l));
   if (o->progress)

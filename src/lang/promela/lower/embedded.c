@@ -4,7 +4,8 @@
  * is the variables as members of *Pname. A piece of text is not understood here, only its
  * identifiers are: what follows `now.` and `Pname->`. Text that uses either in another way may
  * mean all of it, and so may text that includes a file of the user's. What is named outside of
- * processes, where functions are, is named by each piece.
+ * processes, where functions are, is named by each piece. So is every variable whose address
+ * some piece may take, because any piece may then reach it through a pointer.
  */
 #include "lang/promela/lower/embedded.h"
 
@@ -38,11 +39,14 @@ static const char *skip_other(const char *at) {
 bool embedded_next_word(struct embedded_word *w) {
   const char *at = w->at + w->length;
   w->before = '\0';
+  w->after_ampersand = false;
   while (*at != '\0') {
     const char *end = skip_other(at);
     if (end != at) {
       at = end;
     } else if (!is_letter(*at)) {
+      if (*at != '(' && !isspace((unsigned char)*at))
+        w->after_ampersand = *at == '&' && !(w->after_ampersand && at[-1] == '&');
       w->before = isspace((unsigned char)*at) ? w->before : *at;
       at++;
     } else {
@@ -84,18 +88,17 @@ const char *embedded_frame_name(const struct lower_frame *f) {
 }
 
 /* What a text names: a global (process NULL) or a variable of the process, or all of them
- * (name NULL). */
+ * (member NULL). */
 struct names {
-  void (*name)(void *context, const struct ir_process *, const char *name, size_t length);
+  void (*name)(void *context, const struct ir_process *, const struct embedded_word *member);
   void *context;
 };
 static void name_member(const struct names *n, const struct embedded_word *w, const char *link,
                         const struct ir_process *process) {
   struct embedded_word member;
-  if (member_after(w, link, &member))
-    n->name(n->context, process, member.at, member.length);
-  else
-    n->name(n->context, process, NULL, 0);
+  const bool is_one = member_after(w, link, &member);
+  member.after_ampersand = w->after_ampersand;
+  n->name(n->context, process, is_one ? &member : NULL);
 }
 
 static void scan(const struct promela_lower *l, const char *text, const struct names *n) {
@@ -107,7 +110,7 @@ static void scan(const struct promela_lower *l, const char *text, const struct n
       name_member(n, &w, ".", NULL);
     else if (w.before == '#' && is_word(&w, "include") && *w.next == '"')
       for (uint32_t i = 0; i <= l->model->proctypes.n; i++)
-        n->name(n->context, i == 0 ? NULL : l->frame[i - 1].process, NULL, 0);
+        n->name(n->context, i == 0 ? NULL : l->frame[i - 1].process, NULL);
     for (uint32_t i = 0; w.at[0] == 'P' && i < l->model->proctypes.n; i++)
       if (l->frame[i].process != NULL && is_frame(&w, &l->frame[i]))
         name_member(n, &w, "->", l->frame[i].process);
@@ -117,12 +120,12 @@ static void scan(const struct promela_lower *l, const char *text, const struct n
 /* ---- before there are variables ------------------------------------------------------------
  */
 
-static void note_global(void *context, const struct ir_process *process, const char *name,
-                        size_t length) {
+static void note_global(void *context, const struct ir_process *process,
+                        const struct embedded_word *member) {
   struct promela_lower *l = context;
   for (uint32_t i = 0; process == NULL && i < l->model->globals.n; i++) {
     const struct promela_variable *v = l->model->globals.at[i];
-    if (name == NULL || (strlen(v->name) == length && memcmp(v->name, name, length) == 0))
+    if (member == NULL || is_word(member, v->name))
       l->assigned[i] = l->used[i] = true;
   }
 }
@@ -183,11 +186,23 @@ static bool may_run(struct promela_lower *l, struct span span) {
   return false;
 }
 
+static void note_features(struct promela_lower *l, const char *text) {
+  static const char *const storage[] = {"static", "malloc", "calloc", "realloc", "include"};
+  struct embedded_word w = {.at = text};
+  l->ir.embedded->has_memory |= l->model->c_parts.n > 0;
+  while (embedded_next_word(&w)) {
+    l->has_c_macros |= w.before == '#' && is_word(&w, "define");
+    for (size_t i = 0; i < sizeof storage / sizeof *storage; i++)
+      l->ir.embedded->has_memory |= is_word(&w, storage[i]);
+  }
+}
+
 void lower_note_c(struct promela_lower *l, const char *text, struct span span) {
   const struct names names = {note_global, l};
   if (text == NULL || !may_run(l, span))
     return;
   l->has_failed |= refuse_calls(l, text, span);
+  note_features(l, text);
   read_included(l, text, l->model->source->name, 0);
   scan(l, text, &names);
 }
@@ -221,18 +236,31 @@ struct naming {
   bool *named;                  /* by view */
 };
 
-static void name_views(void *context, const struct ir_process *process, const char *name,
-                       size_t length) {
+/* Whether this mention of a view may yield its address. Arrays decay to pointers, a c_state
+ * member may be or contain one, and a C macro may hide the &. */
+static bool may_escape(const struct promela_lower *l, const struct ir_view *v,
+                       const struct embedded_word *member) {
+  if (member == NULL || member->after_ampersand || v->is_opaque || l->has_c_macros)
+    return true;
+  const bool is_field = strchr(v->path, '.') != strrchr(v->path, '.');
+  return v->is_row && (is_field || *member->next != '[');
+}
+
+static void name_views(void *context, const struct ir_process *process,
+                       const struct embedded_word *member) {
   const struct naming *n = context;
   const struct ir_embedded *c = n->l->ir.embedded;
   if (n->piece != NULL && process != NULL && process != n->piece->process)
     diag_error(n->l->diag, n->piece->span, "P%s is only known in steps of the process type %s",
                process->name, process->name);
+  if (process == NULL && member != NULL && is_word(member, "_nr_pr") && n->piece != NULL)
+    n->l->ir.embedded->claim_count = lower_claim_count(n->l, n->piece->span);
   for (uint32_t i = 0; i < c->views.n; i++) {
-    const struct ir_view *v = c->views.at[i];
-    if (v->variable->owner == process &&
-        (name == NULL || (strlen(v->root) == length && memcmp(v->root, name, length) == 0)))
-      n->named[i] = true;
+    struct ir_view *v = c->views.at[i];
+    if (v->variable->owner != process || (member != NULL && !is_word(member, v->root)))
+      continue;
+    n->named[i] = true;
+    v->escapes |= may_escape(n->l, v, member) && lower_revised(n->l);
   }
 }
 
@@ -242,21 +270,37 @@ static void resolve_piece(struct promela_lower *l, struct ir_piece *piece) {
   struct naming naming = {l, piece, named};
   const struct names names = {name_views, &naming};
   struct ir_view **view = ARENA_ARRAY(l->arena, c->views.n, struct ir_view *);
+  piece->n_views = 0;
   scan(l, piece->text, &names);
   if (piece->precondition != NULL)
     scan(l, piece->precondition, &names);
   for (uint32_t i = 0; i < c->views.n; i++) {
     const struct ir_process *owner = c->views.at[i]->variable->owner;
-    if ((named[i] || c->views.at[i]->is_always) && (owner == NULL || owner == piece->process))
+    if (c->views.at[i]->escapes ||
+        ((named[i] || c->views.at[i]->is_always) && (owner == NULL || owner == piece->process)))
       view[piece->n_views++] = c->views.at[i];
   }
   piece->view = view;
 }
 
+static uint32_t count_escapes(const struct ir_embedded *c) {
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < c->views.n; i++)
+    n += c->views.at[i]->escapes;
+  return n;
+}
+
+/* An address taken in a later piece affects the earlier ones, which are then resolved again. */
 void lower_resolve(struct promela_lower *l) {
   struct ir_embedded *c = l->ir.embedded;
-  for (; c != NULL && l->n_resolved < c->pieces.n; l->n_resolved++)
+  if (c == NULL)
+    return;
+  const uint32_t before = count_escapes(c);
+  for (; l->n_resolved < c->pieces.n; l->n_resolved++)
     resolve_piece(l, c->pieces.at[l->n_resolved]);
+  if (count_escapes(c) > before && diag_errors(l->diag) == 0)
+    for (uint32_t i = 0; i < c->pieces.n; i++)
+      resolve_piece(l, c->pieces.at[i]);
 }
 
 void embedded_name_always(struct promela_lower *l) {

@@ -9,8 +9,9 @@
 struct embedded_word {
   const char *at;
   size_t length;
-  const char *next; /* what follows it, after white space */
-  char before;      /* the last sign before it */
+  const char *next;     /* what follows it, after white space */
+  char before;          /* the last sign before it */
+  bool after_ampersand; /* a single & precedes it, apart from opening parentheses */
 };
 bool embedded_next_word(struct embedded_word *); /* false: there is no other */
 

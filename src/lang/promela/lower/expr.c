@@ -333,7 +333,21 @@ static struct ir_expr *remote_variable(struct promela_lower *l, const struct pro
   result->a = e->a == NULL ? NULL : lower_expr(l, e->a);
   lower_warn_of_never(l, e, result->a);
   result->b = is_number ? NULL : lower_target(l, e->b);
-  return result;
+  return l->in_claim ? lower_zero_unless_alive(l, e, result) : result;
+}
+
+/* Invariants and initial values never count the claim. */
+static struct ir_expr *process_count(struct promela_lower *l, const struct promela_expr *e) {
+  struct ir_expr *live = lower_new(l, IR_LIVE, e->span);
+  const bool may_count = !l->initialising && (l->in_claim || l->process != NULL);
+  struct ir_variable *count = may_count ? lower_claim_count(l, e->span) : NULL;
+  if (count == NULL)
+    return live;
+  struct ir_expr *sum = lower_new(l, IR_ADD, e->span);
+  sum->a = live;
+  sum->b = lower_new(l, IR_VARIABLE, (struct span){0});
+  sum->b->variable = count;
+  return sum;
 }
 
 static struct ir_expr *refuse(struct promela_lower *l, const struct promela_expr *e) {
@@ -406,7 +420,7 @@ struct ir_expr *lower_expr(struct promela_lower *l, const struct promela_expr *e
   case PROMELA_PID_VALUE:
     return lower_new(l, IR_SELF, e->span);
   case PROMELA_NR_PR:
-    return lower_new(l, IR_LIVE, e->span);
+    return process_count(l, e);
   case PROMELA_LAST:
     return lower_new(l, IR_LAST, e->span);
   case PROMELA_PRIORITY:

@@ -145,6 +145,7 @@ bool lower_formula(struct promela_lower *l, const struct promela_formula *formul
   struct reading reading = {.l = l, .first = l->ir.atoms.n};
   const struct ltl_node *root = node_of(&reading, formula->formula);
   *claim = (struct claim){.name = formula->name,
+                          .alias = formula->alias,
                           .what = arena_printf(l->arena, "ltl %s", formula->name),
                           .first_atom = reading.first,
                           .n_atoms = l->ir.atoms.n - reading.first};

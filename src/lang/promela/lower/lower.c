@@ -32,6 +32,7 @@ static void make_frames(struct promela_lower *l) {
     frame->process = ARENA_NEW(l->arena, struct ir_process);
     frame->process->name = p->name;
     frame->process->span = p->span;
+    frame->process->is_deterministic = p->deterministic && lower_revised(l);
     frame->process->index = l->ir.n_processes;
     l->ir.process[l->ir.n_processes++] = frame->process;
   }
@@ -121,12 +122,21 @@ static void lower_unchecked(struct promela_lower *l) {
   l->ir.unchecked = ARENA_ARRAY(l->arena, model->formulas.n + model->proctypes.n, const char *);
   for (uint32_t i = 0; i < model->proctypes.n; i++) {
     const struct promela_proctype *p = model->proctypes.at[i];
-    if (is_system(p) && p->deterministic)
+    if (is_system(p) && p->deterministic && !l->frame[i].process->is_deterministic)
       push_unchecked(l, arena_printf(l->arena, "that D_proctype %s is deterministic", p->name));
   }
 }
 
 /* ---- the model ---- */
+
+static bool has_claim(const struct promela_model *model, const struct language_options *o) {
+  bool asked = o->n_formulas > 0 || o->progress, declared = model->formulas.n > 0;
+  for (uint32_t i = 0; i < o->n_claims; i++)
+    asked |= strcmp(o->claim[i], "none") != 0;
+  for (uint32_t i = 0; i < model->proctypes.n; i++)
+    declared |= model->proctypes.at[i]->kind == PROMELA_NEVER;
+  return asked || (declared && o->n_claims == 0);
+}
 
 static void lower_facts(struct promela_lower *l, const struct language_options *o) {
   struct ir_model *ir = &l->ir;
@@ -155,6 +165,8 @@ struct ir_model *lower_model(struct diag *diag, struct promela_model *model,
   l->claimed = ARENA_ARRAY(l->arena, model->globals.n, bool);
   l->used = ARENA_ARRAY(l->arena, model->globals.n, bool);
   l->allows_c = options->allow_c;
+  l->unrevised = options->unrevised;
+  l->has_claim = has_claim(model, options);
   lower_facts(l, options);
   lower_symbols(l);
   make_frames(l);

@@ -45,7 +45,7 @@ struct promela_lower {
   bool *assigned;                   /* by index: of globals, whether anything assigns to it, */
   bool *claimed;                    /* whether a claim, trace or formula asks about it, */
   bool *used;                       /* and whether a process looks at it or assigns to it */
-  bool in_claim;                    /* scan.c: now */
+  bool in_claim;                    /* a claim or formula is being scanned or lowered */
   const struct ir_process *process; /* whose steps are lowered now, or NULL */
   struct lower_channels channels;
   uint32_t *symbol_base; /* by index of the set of names: where its table begins */
@@ -60,10 +60,21 @@ struct promela_lower {
     uint32_t n, capacity;
   } never;             /* what asks about a process that can never be there: named once */
   bool allows_c;       /* embedded C may run */
+  bool has_c_macros;   /* it defines macros for the C compiler */
   uint32_t n_resolved; /* its pieces that know their variables (embedded.h) */
   bool initialising;   /* globals stand for their initial values */
   bool has_failed;
+  bool unrevised;                  /* see language_options */
+  bool has_claim;                  /* some search may run a claim */
+  struct ir_variable *claim_count; /* see lower_claim_count(); NULL: not needed so far */
 };
+
+/* Called where revisions 0 and 1 of the rules differ for this model (docs/compatibility.md
+ * lists the cases). Returns whether revision 1 applies. */
+static inline bool lower_revised(struct promela_lower *l) {
+  l->ir.is_revised = true;
+  return !l->unrevised;
+}
 
 struct lower_exprs {
   struct ir_expr **at;
@@ -138,6 +149,19 @@ struct ir_operation *lower_receive(struct promela_lower *, struct span,
  * `number` may be NULL: there is none. */
 void lower_warn_of_never(struct promela_lower *, const struct promela_expr *e,
                          const struct ir_expr *number);
+
+/* Makes the remote variable `e`, lowered to `value`, read 0 while its process is not alive. */
+struct ir_expr *lower_zero_unless_alive(struct promela_lower *, const struct promela_expr *e,
+                                        struct ir_expr *value);
+
+/* For a use of _nr_pr: the variable to add to it, which is 1 in searches with a claim. NULL if
+ * claims are not counted. */
+struct ir_variable *lower_claim_count(struct promela_lower *, struct span);
+
+/* ---- claim_names.c ---- */
+
+/* Gives the unnamed formulas their final names and aliases. */
+void lower_name_formulas(struct promela_lower *);
 
 /* ---- exclusive.c ---- */
 

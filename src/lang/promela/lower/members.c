@@ -116,18 +116,6 @@ static struct ir_variable *new_bytes(struct promela_lower *l, const char *name,
   return x;
 }
 
-static void add_variable(struct promela_lower *l, struct ir_variable *x,
-                         struct ir_process *process) {
-  struct ir_variable ***list = process != NULL ? &process->variable : &l->ir.global;
-  uint32_t *n = process != NULL ? &process->n_variables : &l->ir.n_globals;
-  struct ir_variable **all = ARENA_ARRAY(l->arena, *n + (size_t)1, struct ir_variable *);
-  for (uint32_t i = 0; i < *n; i++)
-    all[i] = (*list)[i];
-  all[(*n)++] = x;
-  *list = all;
-  x->owner = process;
-}
-
 /* The name that is declared: the last identifier in front of the first bracket, or, of pointers
  * to functions, the first one after (*. */
 static const char *declared_name(struct arena *arena, const char *text) {
@@ -169,7 +157,7 @@ static void keep_state(struct promela_lower *l, const struct promela_c_part *par
                        struct ir_process *process) {
   const char *name = declared_name(l->arena, part->text[0]);
   struct ir_variable *x = new_bytes(l, name, part->span);
-  add_variable(l, x, process);
+  ir_add_variable(&l->ir, x, process);
   *ARENA_PUSH(l->arena, &l->ir.embedded->kept) = (struct ir_kept){.variable = x,
                                                                   .span = part->span,
                                                                   .declaration = part->text[0],
@@ -209,7 +197,7 @@ static void add_track(struct promela_lower *l, const struct promela_c_part *part
     return;
   }
   struct ir_variable *x = new_bytes(l, part->text[0], part->span);
-  add_variable(l, x, NULL);
+  ir_add_variable(&l->ir, x, NULL);
   *ARENA_PUSH(l->arena, &l->ir.embedded->kept) = (struct ir_kept){.variable = x,
                                                                   .span = part->span,
                                                                   .address = part->text[0],
@@ -272,7 +260,7 @@ static void declare_frame(struct promela_lower *l, const struct lower_frame *f) 
     if (is_first(list, i))
       declare_member(l, list->at[i]);
   declare_state(l, f->process);
-  put_own(l, arena_printf(l->arena, "} cairn_p%u;\n#define P%s (&cairn_p%u)\n", number,
+  put_own(l, arena_printf(l->arena, "} CAIRN_FRAMES_%u;\n#define P%s (&cairn_p%u)\n", number,
                           embedded_frame_name(f), number));
   for (uint32_t i = 0; i < list->n; i++) {
     const char *name = list->at[i]->name;

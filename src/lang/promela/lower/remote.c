@@ -1,10 +1,11 @@
-/* remote.c - warns of asking about a process that can never be there: P[1]@label, P[1]:x.
+/* remote.c - expressions that depend on which processes are alive: P[1]@label, P[1]:x, _nr_pr.
  *
  * What is asked of a process that does not exist is false, or 0. A formula that counts from
  * the wrong number is then true of every run; so it is said where the number can never be one
  * of that proctype.
  */
 #include "lang/promela/lower/lower.h"
+#include "lang/promela/parse/remark.h"
 
 /* The proctype whose process has this number at the start; NULL: none has. */
 static const struct promela_proctype *first_with(const struct promela_lower *l,
@@ -43,4 +44,61 @@ void lower_warn_of_never(struct promela_lower *l, const struct promela_expr *e,
   if (first != NULL)
     diag_hint(l->diag, "number %d is '%s'; those that are run get the numbers after it", k,
               first->name);
+}
+
+static bool is_always_alive(const struct promela_lower *l, const struct promela_proctype *p,
+                            const struct ir_expr *number) {
+  const struct ir_process *process = l->frame[p->index].process;
+  if (process == NULL || p->n_active == 0)
+    return false;
+  for (uint32_t i = 0; i < process->n_edges; i++)
+    if (process->edge[i].flags & IR_ENDS)
+      return false;
+  return number == NULL || (number->kind == IR_CONST && first_with(l, number->value) == p);
+}
+
+struct ir_expr *lower_zero_unless_alive(struct promela_lower *l, const struct promela_expr *e,
+                                        struct ir_expr *value) {
+  if (is_always_alive(l, e->proctype, value->a) || !lower_revised(l))
+    return value;
+  promela_remark(l->model, l->diag, e->span,
+                 "in a formula or claim, this reads 0 while the process is not alive", NULL);
+  struct ir_expr *choice = lower_new(l, IR_COND, e->span);
+  choice->a = lower_new(l, IR_ALIVE, e->span);
+  choice->a->process = value->process;
+  choice->a->a = value->a;
+  choice->b = value;
+  choice->c = lower_constant(l, 0, e->span);
+  return choice;
+}
+
+/* One compiled model serves the searches with and without a claim, so the count is a global
+ * that the claim sets in the initial state. */
+static void add_claim_count(struct promela_lower *l, struct span span) {
+  static const struct ir_type bit = {.name = "bit", .bits = 1};
+  l->claim_count = ARENA_NEW(l->arena, struct ir_variable);
+  *l->claim_count =
+      (struct ir_variable){.name = "_nr_claims", .span = span, .type = &bit, .length = 1};
+  ir_add_variable(&l->ir, l->claim_count, NULL);
+  struct ir_effect *set = ARENA_NEW(l->arena, struct ir_effect);
+  *set = (struct ir_effect){.kind = IR_ASSIGN,
+                            .span = span,
+                            .target = lower_new(l, IR_VARIABLE, span),
+                            .value = lower_constant(l, 1, span)};
+  set->target->variable = l->claim_count;
+  *ARENA_PUSH(l->arena, &l->ir.changes) = (struct ir_change){1, set};
+  l->ir.claim_start = l->ir.changes.n;
+}
+
+struct ir_variable *lower_claim_count(struct promela_lower *l, struct span span) {
+  if (!l->has_claim)
+    return NULL;
+  if (!l->model->as_spin)
+    promela_remark(
+        l->model, l->diag, span,
+        "_nr_pr does not count the claim; Spin counts a never claim or formula as a process",
+        "--spin counts it");
+  else if (l->claim_count == NULL && lower_revised(l))
+    add_claim_count(l, span);
+  return l->claim_count;
 }

@@ -255,6 +255,7 @@ struct promela_expr {
   struct promela_type type;
   uint32_t height; /* of the tree; 1 for a leaf */
   bool random;     /* POLL: ??. (AND and OR: the parser's own mark) */
+  bool grouped;    /* written in parentheses */
   int32_t value;
   const struct promela_symbol *symbol;
   struct promela_variable *variable;
@@ -420,7 +421,9 @@ struct promela_proctype {
 };
 
 struct promela_formula {
-  const char *name; /* "ltl_0" and so on if it has none */
+  const char *name;  /* if unnamed: ltl_N by position, until lower_name_formulas() */
+  const char *alias; /* or NULL */
+  bool is_named;
   struct span span;
   struct promela_expr *formula;
   const char *code;

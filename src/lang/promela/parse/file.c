@@ -268,7 +268,7 @@ static void keep_formula(struct promela_parser *p) {
 
 /* An implication whose left side is only a part of what was meant. */
 static void check_implication(struct promela_parser *p, const struct promela_expr *e) {
-  if (e->kind != PROMELA_IMPLIES || e->a->kind != PROMELA_ALWAYS)
+  if (e->kind != PROMELA_IMPLIES || e->a->kind != PROMELA_ALWAYS || e->a->grouped)
     return;
   const bool in_signs = e->a->span.source->text[e->a->span.begin] == '[';
   const char *always = in_signs ? "[]" : "always", *implies = in_signs ? "->" : "implies";
@@ -285,8 +285,10 @@ static void parse_formula(struct promela_parser *p) {
   formula->span = p->token.place.span;
   if (promela_at(p, PROMELA_T_NAME)) {
     formula->name = arena_text(p->arena, p->token.text, p->token.length);
+    formula->is_named = true;
     for (uint32_t i = 0; i < p->model->formulas.n; i++)
-      if (strcmp(p->model->formulas.at[i]->name, formula->name) == 0)
+      if (p->model->formulas.at[i]->is_named &&
+          strcmp(p->model->formulas.at[i]->name, formula->name) == 0)
         promela_complain(p, p->token.place, "there is another formula '%s'", formula->name);
     promela_advance(p);
   }

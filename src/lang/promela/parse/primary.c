@@ -389,6 +389,7 @@ static struct promela_expr *parse_parentheses(struct promela_parser *p) {
   if (!promela_expect(p, PROMELA_T_CLOSE, "to close the parenthesis"))
     return NULL;
   a->span = promela_span_from(p, begin);
+  a->grouped = true;
   return a;
 }
 

@@ -1,0 +1,230 @@
+/* untracked.c - snapshots of the memory of embedded C, to restore it and to detect changes.
+ *
+ * The memory is restored in place, because the initial state may hold pointers into it. It is
+ * cut into chunks, and chunks of zeros need no copy. Small memory is compared with the snapshot
+ * after every call. Larger memory is compared after the first calls of each piece, then at
+ * intervals that keep the cost per call constant, and at the end.
+ */
+#include "native/untracked.h"
+
+#include "ir/embedded.h"
+
+#include <dlfcn.h>
+#include <link.h>
+#include <string.h>
+
+enum {
+  CHUNK_BYTES = 4096,
+  BYTES_PER_CALL = 512,  /* compared on average */
+  EAGER_BYTES = 16 << 20 /* compared for each piece before the intervals start */
+};
+
+static const uint8_t zeros[CHUNK_BYTES];
+
+struct region {
+  uintptr_t begin, end;
+};
+
+struct chunk {
+  uint8_t *at;
+  size_t bytes;
+  const uint8_t *initial;
+  uint8_t *marked; /* NULL: equal to `initial` */
+};
+
+struct untracked {
+  struct ts_memory memory; /* first: requests are given a pointer to it */
+  const struct ir_model *model;
+  const struct users_code *code;
+  struct budget *budget;
+  struct {
+    struct region *at;
+    uint32_t n, capacity;
+  } regions;
+  struct {
+    struct chunk *at;
+    uint32_t n, capacity;
+  } chunks;
+  size_t bytes;
+  int64_t *credit; /* by piece: bytes that may be compared after its calls */
+  uint64_t unseen; /* calls since the last comparison */
+  bool has_mark;
+};
+
+/* ---- finding the memory ---- */
+
+static void add_region(struct untracked *u, uintptr_t begin, uintptr_t end) {
+  if (begin < end)
+    *ARENA_PUSH(u->model->arena, &u->regions) = (struct region){begin, end};
+}
+
+static void remove_region(struct untracked *u, uintptr_t begin, uintptr_t end) {
+  for (uint32_t i = 0, n = u->regions.n; i < n; i++) {
+    const struct region r = u->regions.at[i];
+    if (end <= r.begin || r.end <= begin)
+      continue;
+    u->regions.at[i].end = begin > r.begin ? begin : r.begin;
+    add_region(u, end, r.end);
+  }
+}
+
+void untracked_region(void *untracked, const void *at, size_t bytes, int add) {
+  (add ? add_region : remove_region)(untracked, (uintptr_t)at, (uintptr_t)at + bytes);
+}
+
+struct object {
+  uintptr_t symbol; /* an address inside it */
+  struct dl_phdr_info info;
+};
+
+static int find_object(struct dl_phdr_info *info, size_t size, void *context) {
+  struct object *object = context;
+  (void)size;
+  for (uint32_t i = 0; i < info->dlpi_phnum; i++) {
+    const ElfW(Phdr) *h = &info->dlpi_phdr[i];
+    if (h->p_type == PT_LOAD && object->symbol - (info->dlpi_addr + h->p_vaddr) < h->p_memsz) {
+      object->info = *info;
+      return 1;
+    }
+  }
+  return 0;
+}
+
+/* The writable segments of a shared object, except what is read-only after relocation. */
+static void add_segments(struct untracked *u, const void *symbol) {
+  struct object object = {.symbol = (uintptr_t)symbol};
+  dl_iterate_phdr(find_object, &object);
+  for (uint32_t i = 0; i < object.info.dlpi_phnum; i++) {
+    const ElfW(Phdr) *h = &object.info.dlpi_phdr[i];
+    const uintptr_t begin = object.info.dlpi_addr + h->p_vaddr;
+    if (h->p_type == PT_LOAD && (h->p_flags & PF_W))
+      add_region(u, begin, begin + h->p_memsz);
+    else if (h->p_type == PT_GNU_RELRO)
+      remove_region(u, begin, begin + h->p_memsz);
+  }
+}
+
+void untracked_snapshot(struct untracked *u) {
+  struct arena *arena = u->model->arena;
+  for (uint32_t i = 0; i < u->regions.n; i++) {
+    const struct region r = u->regions.at[i];
+    for (uintptr_t at = r.begin; at < r.end; at += CHUNK_BYTES) {
+      struct chunk c = {(uint8_t *)at, r.end - at < CHUNK_BYTES ? r.end - at : CHUNK_BYTES,
+                        zeros, NULL};
+      if (memcmp(c.at, zeros, c.bytes) != 0)
+        c.initial = memcpy(arena_alloc(arena, c.bytes), c.at, c.bytes);
+      *ARENA_PUSH(arena, &u->chunks) = c;
+      u->bytes += c.bytes;
+    }
+  }
+}
+
+/* ---- detecting changes ---- */
+
+/* Only variables with external linkage in a shared object have a name at run time. */
+static const char *changed_variable(const struct untracked *u, const struct chunk *c) {
+  size_t i = 0;
+  Dl_info info;
+  while (c->at[i] == c->initial[i])
+    i++;
+  return u->code->cc.symbol != NULL && dladdr(c->at + i, &info) != 0 ? info.dli_sname : NULL;
+}
+
+static void compare(struct untracked *u) {
+  for (uint32_t i = 0; u->unseen > 0 && i < u->chunks.n && !u->memory.has_changed; i++) {
+    const struct chunk *c = &u->chunks.at[i];
+    if (memcmp(c->at, c->initial, c->bytes) != 0) {
+      u->memory.has_changed = true;
+      u->memory.variable = changed_variable(u, c);
+    }
+  }
+  u->unseen = 0;
+}
+
+void untracked_after_call(struct untracked *u, uint32_t piece) {
+  if (u->memory.has_changed)
+    return;
+  const bool is_only_suspect = u->unseen++ == 0;
+  u->credit[piece] += BYTES_PER_CALL;
+  if (u->credit[piece] < 0)
+    return;
+  u->credit[piece] -= (int64_t)u->bytes;
+  compare(u);
+  if (u->memory.has_changed && is_only_suspect)
+    u->memory.place = ir_place(u->model->embedded->pieces.at[piece]->span);
+}
+
+/* ---- restoring ---- */
+
+/* Unchanged chunks are not written: they may be untouched pages, or code of libtcc. */
+static void restore(const struct untracked *u) {
+  for (uint32_t i = 0; i < u->chunks.n && u->memory.has_changed; i++) {
+    const struct chunk *c = &u->chunks.at[i];
+    const uint8_t *wanted = c->marked != NULL ? c->marked : c->initial;
+    if (memcmp(c->at, wanted, c->bytes) != 0)
+      memcpy(c->at, wanted, c->bytes);
+  }
+}
+
+static void forget_mark(struct untracked *u) {
+  for (uint32_t i = 0; i < u->chunks.n; i++) {
+    struct chunk *c = &u->chunks.at[i];
+    if (c->marked != NULL)
+      budget_free(u->budget, BUDGET_OTHER, c->marked, c->bytes);
+    c->marked = NULL;
+  }
+  u->has_mark = false;
+}
+
+/* False if the budget is exhausted. */
+static bool mark(struct untracked *u) {
+  for (uint32_t i = 0; i < u->chunks.n && u->memory.has_changed; i++) {
+    struct chunk *c = &u->chunks.at[i];
+    if (c->marked == NULL && memcmp(c->at, c->initial, c->bytes) == 0)
+      continue;
+    if (c->marked == NULL)
+      c->marked = budget_alloc(u->budget, BUDGET_OTHER, c->bytes);
+    if (c->marked == NULL)
+      return false;
+    memcpy(c->marked, c->at, c->bytes);
+  }
+  return true;
+}
+
+static void request(struct ts_memory *memory, enum ts_memory_request what) {
+  struct untracked *u = (struct untracked *)(void *)memory;
+  compare(u);
+  if (what == TS_MEMORY_RESET) {
+    forget_mark(u);
+    restore(u);
+  } else if (what == TS_MEMORY_MARK) {
+    u->has_mark = mark(u);
+  } else if (what == TS_MEMORY_REWIND && u->has_mark) {
+    restore(u);
+  }
+}
+
+struct untracked *untracked_open(const struct ir_model *model, const struct users_code *code,
+                                 struct budget *budget) {
+  const uint32_t n = model->embedded->pieces.n;
+  struct untracked *u = ARENA_NEW(model->arena, struct untracked);
+  *u = (struct untracked){
+      .memory.request = request, .model = model, .code = code, .budget = budget};
+  u->credit = ARENA_ARRAY(model->arena, n + (size_t)1, int64_t);
+  for (uint32_t i = 0; i < n; i++)
+    u->credit[i] = EAGER_BYTES;
+  if (code->cc.symbol != NULL)
+    add_segments(u, code->cc.symbol);
+  else
+    untracked_region(u, code->tcc.memory, code->tcc.bytes, 1);
+  return u;
+}
+
+void untracked_close(struct untracked *u) {
+  if (u != NULL)
+    forget_mark(u);
+}
+
+struct ts_memory *untracked_interface(struct untracked *u) {
+  return &u->memory;
+}

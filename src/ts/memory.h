@@ -1,0 +1,34 @@
+/* memory.h - memory that a model's code keeps outside the state vector.
+ *
+ * Searches and replays reset it, so that none sees what an earlier one left behind.
+ */
+#ifndef CAIRN_TS_MEMORY_H
+#define CAIRN_TS_MEMORY_H
+
+#include "ts/ts.h"
+
+enum ts_memory_request {
+  TS_MEMORY_RESET,  /* restore the initial contents and forget the mark */
+  TS_MEMORY_MARK,   /* remember the current contents */
+  TS_MEMORY_REWIND, /* restore the marked contents, if any, to fire an event a second time */
+  TS_MEMORY_COMPARE /* bring `has_changed` up to date */
+};
+
+struct ts_memory {
+  void (*request)(struct ts_memory *, enum ts_memory_request);
+  bool has_changed;      /* at some time since the model was loaded */
+  const char *variable;  /* the first one seen to change; NULL: unknown */
+  struct ts_place place; /* of the code that changed it; file NULL: unknown */
+};
+
+static inline void ts_memory_request(const struct ts *ts, enum ts_memory_request request) {
+  if (ts->memory != NULL)
+    ts->memory->request(ts->memory, request);
+}
+
+static inline bool ts_memory_has_changed(const struct ts *ts) {
+  ts_memory_request(ts, TS_MEMORY_COMPARE);
+  return ts->memory != NULL && ts->memory->has_changed;
+}
+
+#endif
