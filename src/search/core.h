@@ -37,8 +37,9 @@ struct search_found {
 
 /* States on their way from one store to the next, and when they go. */
 struct search_moving {
-  const struct store_kind *next; /* where to; NULL: nowhere */
-  uint64_t at;                   /* that many states make it time */
+  const struct store_kind *next;    /* where to; NULL: nowhere */
+  uint64_t at;                      /* that many states make it time */
+  const struct store_kind *refused; /* the engine could not prepare for this one */
   bool is_moving;
   bool estimated;      /* what other stores would take, or it was tried */
   double wrong_before; /* expected wrong matches of the stores before */

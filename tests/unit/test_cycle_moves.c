@@ -231,7 +231,7 @@ static void test_refused_for_a_while(void **state) {
   assert_true(seen.partial > 0 && seen.moved > 0 && seen.found > 0 && seen.verified > 0);
 }
 
-/* A migration whose preparation fails is tried again, and must find its parts in order. */
+/* After a single failure the search goes on, and must find its parts in order. */
 static void refuse_each_alone(const struct search_options *asked) {
   struct search_options options = *asked;
   options.store.move_after = EARLY / 5;

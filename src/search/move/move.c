@@ -208,12 +208,17 @@ static bool pays(struct search *s, const struct store_kind *kind) {
                         (s->options->store.move_after > 0 || needs < usage.reserved / 2));
 }
 
-/* Nobody has anything against it. An order that engines of a path follow has nothing to undo.
- */
+/* True if the frontier and the engine allow migration. A depth-first frontier has nothing to
+ * undo. The engine's refusal is final, because each attempt may cost a pass over the whole
+ * path. */
 static bool agreed(struct search *s, const struct store_kind *kind) {
   struct worker *w = s->worker;
-  return pays(s, kind) && w->order->move(w->frontier, kind) &&
-         (w->engine->move == NULL || w->engine->move(w, kind));
+  if (kind == s->moving.refused || !pays(s, kind) || !w->order->move(w->frontier, kind))
+    return false;
+  if (w->engine->move == NULL || w->engine->move(w, kind))
+    return true;
+  s->moving.refused = kind;
+  return false;
 }
 
 bool search_move(struct search *s, struct rows *rows, uint32_t from, uint32_t to) {
