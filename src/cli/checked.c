@@ -3,8 +3,9 @@
  * Every path out of here says what the outcome is: as text, as JSON if asked, and as the exit
  * status.
  */
-#include "cli/check.h"
 #include "cli/command.h"
+#include "cli/driver.h"
+#include "cli/fail.h"
 #include "cli/several.h"
 #include "cli/target.h"
 
@@ -16,12 +17,7 @@
 
 void command_check_refused(const struct options *o) {
   const char *path = o->value[OPTION_JSON].text;
-  struct check c;
   struct outfile out;
-  check_open(&c, o);
-  struct outcome *outcome = &c.now.outcome;
-  outcome->reason = o->problem;
-  outcome->peak_resident = budget_peak_resident();
   /* What the model would have read is not known: --force does not count. */
   const struct target target = {OPTION_JSON, path, &outfile_json, false};
   char why[TARGET_SENTENCE];
@@ -30,7 +26,13 @@ void command_check_refused(const struct options *o) {
   if (path == NULL || *path == '\0' || overwrites || target_refused(&target, NULL, why) ||
       !outfile_open(&out, path))
     return;
-  outcome_write_json(outcome, out.file);
+  struct driver *d = driver_run(&(struct driver_request){.options = o});
+  if (d == NULL) {
+    outfile_abandon(&out);
+    return;
+  }
+  driver_print_json(d, out.file);
+  driver_close(d);
   if (out.file != stdout)
     outfile_commit(&out);
 }
@@ -38,22 +40,19 @@ void command_check_refused(const struct options *o) {
 int command_check(const struct options *o) {
   if (several_asked(o))
     return several_check(o);
-  struct check c;
-  check_open(&c, o);
-  c.silent = options_to_stdout(o, OPTION_JSON);
-  c.writes_trail = true;
-  c.host.terminal = isatty(STDERR_FILENO) ? stderr : NULL;
+  const struct driver_request request = {.options = o,
+                                         .host.terminal = isatty(STDERR_FILENO) ? stderr : NULL,
+                                         .writes_trail = true};
   clock_watch_signals();
-  const struct guard_stop outer = check_limit_calls(&c);
-  if (!check_run(&c))
-    return 2;
-  if (!c.silent && c.now.outcome.verdict != OUTCOME_REJECTED)
-    check_print(&c, stdout);
-  int status = outcome_status(&c.now.outcome);
-  if (!check_write_json(&c) && status == 0)
+  struct driver *d = driver_run(&request);
+  if (d == NULL)
+    return fail_with(3, "out of memory");
+  if (!options_to_stdout(o, OPTION_JSON))
+    driver_print(d, stdout);
+  int status = outcome_status(driver_result(d)->outcome);
+  if (!driver_write_json(d) && status == 0)
     status = 3;
-  again_print_resume(&c);
-  guard_stop_by(outer);
-  check_close(&c);
+  driver_print_resume(d);
+  driver_close(d);
   return status;
 }

@@ -26,7 +26,6 @@ struct checkpoint {
   const char *options;         /* as a text */
   const struct options *typed; /* the command line */
   const struct options *asked; /* the same, completed from the file; NULL: nothing to compare */
-  const char *from_write, *from_resume; /* the commands that resume from these files, or NULL */
   const struct ts_shape *shape;
   uint64_t *note[2]; /* numbers of the caller's, or NULL */
   struct sink *sink;

@@ -4,6 +4,7 @@
  * list. Where an option takes a file, files are offered.
  */
 #include "cli/command.h"
+#include "cli/help.h"
 #include "cli/seams.h"
 
 #include <string.h>

@@ -3,6 +3,7 @@
  * One screen of 24 lines and 80 columns per command, or all options and the names that they
  * take; a manual page in troff. All of it is printed from options.def.
  */
+#include "cli/help.h"
 #include "cli/seams.h"
 
 #include "base/terminal.h"

@@ -1,13 +1,14 @@
 /* library.c - Cairn as a library: a handle, its model and options, and the run.
  *
  * A handle makes a command line of what it is told, and then the same code reads it and runs
- * that `cairn check` does (check_run()). So names, values, refusals and figures cannot differ.
+ * that `cairn check` does (driver_run()). So names, values, refusals and figures cannot differ.
  * What is of the process and not of a run is left alone: signals, standard streams, the
  * language of numbers.
  */
 #include "cli/library.h"
 
 #include "base/clock.h"
+#include "lang/lang.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -36,9 +37,8 @@ struct cairn *cairn_open(void) {
 /* What is known of the last run. */
 static void forget_run(struct cairn *c) {
   library_forget_steps(c);
-  if (c->is_open)
-    check_close(&c->check);
-  c->is_open = false;
+  driver_close(c->driver);
+  c->driver = NULL;
   if (c->messages != NULL)
     fclose(c->messages);
   c->messages = NULL;
@@ -240,7 +240,7 @@ static bool show_progress(void *context, const struct search_figures *figures) {
 
 /* The reason why there is no answer, as the error of the run. */
 static void note_reason(struct cairn *c) {
-  char *reason = outcome_reason(&c->check.now.outcome);
+  char *reason = outcome_reason(driver_result(c->driver)->outcome);
   c->error[0] = '\0';
   if (reason != NULL)
     library_fail(c, "%s", reason);
@@ -252,22 +252,17 @@ static bool check_it(struct cairn *c, const struct line *line) {
   struct options *o = &c->options;
   c->argv = line->argv;
   c->room = line->room;
-  const bool fine = options_parse(o, line->argc, line->argv, line->room);
+  options_parse(o, line->argc, line->argv, line->room); /* the driver reports a problem */
   c->messages = open_memstream(&c->said[LIBRARY_MESSAGES], &c->said_bytes);
   if (c->messages == NULL)
     return false;
   o->messages = c->messages;
   o->model = c->given.language == NULL ? NULL : &c->given;
-  check_open(&c->check, o);
-  c->is_open = true;
-  c->check.host.progress = show_progress;
-  c->check.host.context = c;
-  const struct guard_stop outer = check_limit_calls(&c->check);
-  if (!fine)
-    c->check.now.outcome.reason = o->problem;
-  else if (check_run(&c->check))
-    check_write_json(&c->check);
-  guard_stop_by(outer);
+  c->driver = driver_run(&(struct driver_request){
+      .options = o, .host = {.progress = show_progress, .context = c}});
+  if (c->driver == NULL)
+    return false;
+  driver_write_json(c->driver);
   note_reason(c);
   return true;
 }
@@ -293,5 +288,5 @@ enum cairn_verdict cairn_run(struct cairn *c) {
     library_fail(c, "out of memory");
     return CAIRN_INCONCLUSIVE;
   }
-  return (enum cairn_verdict)outcome_status(&c->check.now.outcome);
+  return (enum cairn_verdict)outcome_status(driver_result(c->driver)->outcome);
 }

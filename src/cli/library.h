@@ -8,7 +8,7 @@
 
 #include <cairn/cairn.h>
 
-#include "cli/check.h"
+#include "cli/driver.h"
 
 #include <locale.h>
 #include <stdatomic.h>
@@ -39,12 +39,11 @@ struct cairn {
   char error[700];
 
   /* Of the last run. */
-  bool is_open; /* the check below is */
   struct options options;
   struct option_given *room;
   char **argv;
-  FILE *messages; /* they go to the first of `said` */
-  struct check check;
+  FILE *messages;            /* they go to the first of `said` */
+  struct driver *driver;     /* or NULL */
   char *said[LIBRARY_TEXTS]; /* NULL: not made yet */
   size_t said_bytes;         /* of the messages */
   struct library_steps *steps;

@@ -21,26 +21,25 @@ const char *cairn_messages(struct cairn *c) {
 }
 
 static void write_sentence(struct cairn *c, FILE *out) {
-  outcome_print_verdict(&c->check.now.outcome, out, false);
+  outcome_print_verdict(driver_result(c->driver)->outcome, out, false);
 }
 
 static void write_report(struct cairn *c, FILE *out) {
-  if (c->check.now.outcome.verdict != OUTCOME_REJECTED)
-    check_print(&c->check, out);
+  driver_print(c->driver, out);
 }
 
 static void write_json(struct cairn *c, FILE *out) {
-  outcome_write_json(&c->check.now.outcome, out);
+  driver_print_json(c->driver, out);
 }
 
 static void write_run_json(struct cairn *c, FILE *out) {
-  outcome_write_run_json(&c->check.now.outcome, out);
+  outcome_write_run_json(driver_result(c->driver)->outcome, out);
 }
 
 /* The text of that kind, made if it is not there yet; NULL: there was no run, or no memory. */
 static const char *text_of(struct cairn *c, enum library_text kind,
                            void (*write)(struct cairn *, FILE *)) {
-  if (c->said[kind] != NULL || !c->is_open)
+  if (c->said[kind] != NULL || c->driver == NULL)
     return c->said[kind];
   size_t size = 0;
   char *text = NULL;

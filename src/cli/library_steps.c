@@ -26,10 +26,9 @@ struct library_steps {
 };
 
 static const struct search_trail *trail_of(const struct cairn *c) {
-  const struct outcome *outcome = &c->check.now.outcome;
-  const bool is_there = c->is_open && outcome->replayed != NULL && outcome->result != NULL &&
-                        c->check.now.result.error.trail.initial != TS_NONE;
-  return is_there ? &c->check.now.result.error.trail : NULL;
+  const struct outcome *outcome = c->driver == NULL ? NULL : driver_result(c->driver)->outcome;
+  const bool is_there = outcome != NULL && outcome->replayed != NULL && outcome->result != NULL;
+  return is_there ? &outcome->result->error.trail : NULL;
 }
 
 int cairn_has_run(struct cairn *c) {
@@ -79,13 +78,13 @@ static struct library_steps *steps_of(struct cairn *c) {
   const struct search_trail *trail = trail_of(c);
   if (c->steps != NULL || trail == NULL)
     return c->steps;
-  struct budget *budget = c->check.loaded.budget;
+  struct budget *budget = driver_result(c->driver)->outcome->budget;
   struct library_steps *s = c->steps = budget_alloc(budget, BUDGET_OTHER, sizeof *s);
   if (s == NULL) {
     library_fail(c, "out of memory");
     return NULL;
   }
-  s->ts = c->check.now.base;
+  s->ts = driver_result(c->driver)->outcome->replayed;
   s->budget = budget;
   s->stride = ts_stride(s->ts->shape) + 8u; /* states are copied by words */
   s->most = trail->n_events + 1;

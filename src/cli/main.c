@@ -1,6 +1,7 @@
 /* main.c - the entry: which command, and what the program ends with. */
 #include "cli/combinations.h"
 #include "cli/command.h"
+#include "cli/help.h"
 
 #include "base/terminal.h"
 

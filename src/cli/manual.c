@@ -3,6 +3,7 @@
  * It is made from the troff that `man` reads, so that the two are one text. Only what
  * options_man() uses is known here.
  */
+#include "cli/help.h"
 #include "cli/options.h"
 
 #include "base/terminal.h"

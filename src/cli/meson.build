@@ -2,8 +2,8 @@
 # that the program lands at the top of the build folder.
 cli_version = '-DCAIRN_VERSION="' + meson.project_version() + '"'
 cli_files = []
-foreach name : ['again', 'automaton', 'beside', 'check', 'checked', 'checkpoint', 'claim_names', 'claims', 'combinations', 'completion', 'expand', 'fail', 'fallback', 'graph', 'help', 'info', 'library', 'library_fail', 'library_said', 'library_steps', 'loaded', 'manual', 'methods', 'old_trail', 'options', 'pilot', 'queries', 'quoted',
-    'rebuilding', 'reducing', 'replay', 'resume', 'seams', 'settings', 'folder', 'several', 'set_names', 'shown', 'sim', 'sim_run', 'sim_shown', 'by_hand', 'target', 'tell', 'together', 'trail', 'undone', 'wrap', 'written', 'bench/bench', 'bench/direct', 'bench/formula',
+foreach name : ['rerun', 'automaton', 'beside', 'driver', 'runner', 'outputs', 'checked', 'checkpoint', 'claim_names', 'plan', 'combinations', 'completion', 'expand', 'fail', 'judge', 'graph', 'help', 'info', 'library', 'library_fail', 'library_said', 'library_steps', 'loaded', 'manual', 'methods', 'old_trail', 'options', 'pilot', 'queries', 'quoted',
+    'rebuilding', 'reducing', 'replay', 'resume', 'seams', 'settings', 'folder', 'several', 'set_names', 'shown', 'sim', 'sim_run', 'sim_shown', 'by_hand', 'target', 'print', 'together', 'trail', 'undone', 'system', 'written', 'bench/bench', 'bench/direct', 'bench/formula',
     'bench/launch', 'bench/plan', 'bench/results', 'bench/show', 'bench/suite', 'bench/work']
   cli_files += files(name + '.c')
 endforeach

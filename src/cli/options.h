@@ -157,17 +157,12 @@ struct command_entry {
 const struct option_entry *options_entry(enum option);
 const struct command_entry *options_command(enum command);
 
-/* help.c: what is printed from the table. `all`: with rare options, and the names of methods.
- */
-void options_help(enum command, bool all, FILE *);
-void options_help_names(enum option, FILE *);
-void options_man(FILE *, const char *version);
-void options_completion(enum options_shell, FILE *);
-/* The manual page as plain text. */
-void options_man_plain(FILE *, const char *version);
-
 /* Notes what is wrong, unless something is already. Always false. */
 bool options_wrong(struct options *, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
+
+static inline bool options_warn_truncation(const struct options *o) {
+  return (o->value[OPTION_WARN].number & OPTIONS_TRUNCATION) != 0;
+}
 
 #endif

@@ -7,7 +7,7 @@
  * is live, so that they are the same from the second time on, and one round more is gone before
  * the cycle begins.
  */
-#include "cli/check.h"
+#include "cli/replay.h"
 
 #include "ts/product.h"
 
@@ -28,33 +28,27 @@ static const struct claim *claim_again(struct loaded *l, const char *name, bool 
   return NULL;
 }
 
-static bool compile_again(struct check *c) {
-  struct loaded *l = &c->loaded;
-  const struct claim *claim = c->now.base->shape->product_of;
-  const char *name = claim == NULL ? NULL : claim->name, *why = NULL;
+static bool compile_again(struct loaded *l, struct system *s) {
+  const struct claim *claim = s->base->shape->product_of;
+  const char *name = claim == NULL ? NULL : claim->name;
   const bool is_general = claim != NULL && claim->is_general;
-  check_unwrap(c);
+  system_close(s);
   l->reductions &= ~(unsigned)IR_DEAD;
-  if (!loaded_again(l, c->o, (c->o->value[OPTION_WARN].number & OPTIONS_TRUNCATION) != 0))
+  if (!loaded_again(l, l->o, options_warn_truncation(l->o)))
     return false;
-  c->now.base = l->ts;
-  claim = name == NULL ? NULL : claim_again(l, name, is_general);
-  if (claim != NULL)
-    c->now.base = c->now.product = ts_product_open(l->ts, claim, l->budget, &why);
-  c->now.ts = c->now.base;
-  return c->now.base != NULL;
+  return system_open(s, l, name == NULL ? NULL : claim_again(l, name, is_general)) == NULL;
 }
 
 /* The cycle once more, before it begins. False: no memory. */
-static bool go_round(struct check *c) {
-  struct search_trail *trail = &c->now.result.error.trail;
+static bool go_round(const struct loaded *l, struct outcome *outcome) {
+  struct search_trail *trail = &outcome->result->error.trail;
   const size_t cycle = trail->n_cycle * sizeof *trail->event;
   struct ts_event *event =
-      budget_realloc(c->loaded.budget, BUDGET_OTHER, trail->event, c->now.result.trail_bytes,
-                     c->now.result.trail_bytes + cycle);
+      budget_realloc(l->budget, BUDGET_OTHER, trail->event, outcome->result->trail_bytes,
+                     outcome->result->trail_bytes + cycle);
   if (event == NULL)
     return false;
-  c->now.result.trail_bytes += cycle;
+  outcome->result->trail_bytes += cycle;
   trail->event = event;
   memcpy(event + trail->n_events, event + trail->n_events - trail->n_cycle, cycle);
   trail->n_events += trail->n_cycle;
@@ -71,32 +65,32 @@ static bool count(void *context, uint32_t n, const struct ts_edge *edge, const u
 }
 
 /* Whether the run can be gone in the model as it is. */
-static bool is_run(const struct check *c) {
-  const struct search_trail *trail = &c->now.result.error.trail;
+static bool is_run(const struct loaded *l, const struct system *s,
+                   const struct search_trail *trail) {
   uint32_t n = 0;
   if (trail->n_cycle > 0)
-    return search_trail_cycles(c->now.base, trail, c->loaded.budget);
-  return search_replay(c->now.base, trail, c->loaded.budget, count, &n) && n == trail->n_events;
+    return search_trail_cycles(s->base, trail, l->budget);
+  return search_replay(s->base, trail, l->budget, count, &n) && n == trail->n_events;
 }
 
-void check_true_values(struct check *c) {
-  const struct search_trail *trail = &c->now.result.error.trail;
-  if (!(c->loaded.reductions & IR_DEAD) || c->loaded.model == NULL)
+void replay_unreduced(struct loaded *l, struct system *s, struct outcome *outcome) {
+  const struct search_trail *trail = &outcome->result->error.trail;
+  if (!(l->reductions & IR_DEAD) || l->model == NULL)
     return;
-  bool fine = compile_again(c);
-  if (fine && trail->n_cycle > 0 && !is_run(c))
-    fine = go_round(c);
-  if (fine && is_run(c)) {
-    c->now.outcome.shape = c->now.base->shape;
-    c->now.outcome.system = c->loaded.ts->shape;
+  bool fine = compile_again(l, s);
+  if (fine && trail->n_cycle > 0 && !is_run(l, s, trail))
+    fine = go_round(l, outcome);
+  if (fine && is_run(l, s, trail)) {
+    outcome->shape = s->base->shape;
+    outcome->system = l->ts->shape;
     return;
   }
-  c->now.result.error.trail.initial = TS_NONE;
+  outcome->result->error.trail.initial = TS_NONE;
   if (!fine) {
-    fputs("warning: too little memory is left to show the counterexample\n", c->o->messages);
+    fputs("warning: too little memory is left to show the counterexample\n", l->o->messages);
     return;
   }
-  c->now.outcome.reason = "the counterexample does not replay in the model without reductions";
-  c->now.outcome.verdict = OUTCOME_INCONCLUSIVE;
-  fprintf(c->o->messages, "internal error: %s\n", c->now.outcome.reason);
+  outcome->reason = "the counterexample does not replay in the model without reductions";
+  outcome->verdict = OUTCOME_INCONCLUSIVE;
+  fprintf(l->o->messages, "internal error: %s\n", outcome->reason);
 }

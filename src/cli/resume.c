@@ -5,7 +5,7 @@
  * same effect. Some defaults depend on the model, so this is decided once the methods are
  * chosen.
  */
-#include "cli/check.h"
+#include "cli/resume.h"
 #include "cli/fail.h"
 #include "cli/settings.h"
 
@@ -23,8 +23,9 @@ struct side {
   struct search_options search;
 };
 
-static const char *read_side(struct side *s, const struct check *c, const struct options *o) {
-  *s = (struct side){.o = o, .loaded = {.arena = c->loaded.arena, .budget = c->loaded.budget}};
+static const char *read_side(struct side *s, const struct plan *p, const struct options *o) {
+  *s =
+      (struct side){.o = o, .loaded = {.arena = p->loaded->arena, .budget = p->loaded->budget}};
   const char *why = methods_read(&s->methods, o, &s->loaded, &s->search);
   return s->methods.broken == NULL ? why : NULL; /* a broken rule shows as a difference */
 }
@@ -73,11 +74,11 @@ static bool has_expression(const struct options *o, const struct option_given *g
 
 /* ---- methods ---------------------------------------------------------------------------- */
 
-static bool same_order(const struct check *c, const struct side *asked) {
-  const struct search_order_options *a = &asked->search.order, *b = &c->search.order;
+static bool same_order(const struct plan *p, const struct side *asked) {
+  const struct search_order_options *a = &asked->search.order, *b = &p->search.order;
   return a->kind == b->kind && memcmp(a->parameter, b->parameter, sizeof a->parameter) == 0 &&
          (a->measure == NULL ||
-          same_expression(asked->o->value[OPTION_ORDER].text, c->o->value[OPTION_ORDER].text));
+          same_expression(asked->o->value[OPTION_ORDER].text, p->o->value[OPTION_ORDER].text));
 }
 
 /* A number or size that is left out is the saved one. */
@@ -111,83 +112,84 @@ static bool same_reductions(const struct side *asked, const struct loaded *l,
 /* ---- what is checked -------------------------------------------------------------------- */
 
 /* The properties of a command line, with those that the search checks in any case. */
-static uint64_t properties(const struct check *c, const struct options *o) {
-  const struct ts_shape *shape = c->now.base->shape;
+static uint64_t properties(const struct plan *p, const struct options *o) {
+  const struct ts_shape *shape = p->loaded->ts->shape;
   const uint64_t given = o->value[OPTION_PROPERTY].number;
-  if (shape->product_of != NULL)
+  if (p->task[0].claim != TS_NONE)
     return given;
   const bool deadlock = shape->deadlock_is_error && !o->value[OPTION_NO_DEADLOCK].given;
   return given | OPTIONS_SAFETY | (deadlock ? OPTIONS_DEADLOCK : 0);
 }
 
-static bool same_claim(const struct check *c, const char *name) {
-  const struct claim *claim = c->now.base->shape->product_of;
-  if (options_gives(c->o, OPTION_CLAIM, name))
+static bool same_claim(const struct plan *p, const char *name) {
+  const struct claim *claim =
+      p->task[0].claim == TS_NONE ? NULL : &p->loaded->ts->shape->claim[p->task[0].claim];
+  if (options_gives(p->o, OPTION_CLAIM, name))
     return true;
   if (strcmp(name, "none") == 0)
     return claim == NULL || claim->is_asked;
   return claim != NULL && strcmp(claim->name, name) == 0;
 }
 
-static bool agrees(const struct check *c, const struct option_given *given,
+static bool agrees(const struct plan *p, const struct option_given *given,
                    const struct side *asked, const struct side *saved) {
   const struct option_value *a = &asked->o->value[given->option],
-                            *b = &c->o->value[given->option];
+                            *b = &p->o->value[given->option];
   const struct option_entry *e = options_entry(given->option);
   switch (given->option) {
   case OPTION_ORDER:
-    return same_order(c, asked);
+    return same_order(p, asked);
   case OPTION_STORE:
     return same_store(asked, saved);
   case OPTION_FORGET:
     return same_forgetting(asked, saved);
   case OPTION_REDUCE:
     return same_reductions(asked, &saved->loaded, &saved->search) ||
-           same_reductions(asked, &c->loaded, &c->search);
+           same_reductions(asked, p->loaded, &p->search);
   case OPTION_PROGRESS:
     return asked->methods.level != TS_NONE ? asked->methods.level == saved->methods.level
                                            : same_expression(a->text, b->text);
   case OPTION_CYCLES:
     return strcmp(a->text, "auto") == 0 || a->number == b->number ||
-           engine_by_name(a->text) == c->search.engine;
+           engine_by_name(a->text) == p->search.engine;
   case OPTION_PROPERTY:
-    return properties(c, asked->o) == properties(c, c->o) && a->size == b->size;
+    return properties(p, asked->o) == properties(p, p->o) && a->size == b->size;
   case OPTION_CLAIM:
-    return same_claim(c, given->text);
+    return same_claim(p, given->text);
   case OPTION_DEFINE:
-    return same_expression(defined(asked->o, given->text), defined(c->o, given->text));
+    return same_expression(defined(asked->o, given->text), defined(p->o, given->text));
   default:
     break;
   }
   if (e->kind == OPTION_TEXTS)
-    return has_expression(c->o, given);
+    return has_expression(p->o, given);
   if (e->kind == OPTION_NUMBER || e->kind == OPTION_CHOICE)
     return a->number == b->number && (b->given || e->fallback[0] != '\0');
   return e->kind == OPTION_FLAG ? b->given : same_expression(a->text, b->text);
 }
 
-const char *resume_compare(struct check *c) {
-  const struct options *typed = c->checkpoint.typed, *o = c->checkpoint.asked;
+const char *resume_compare(struct checkpoint *file, const struct plan *p) {
+  const struct options *typed = file->typed, *o = file->asked;
   struct side asked, saved;
   if (o == NULL)
     return NULL;
-  c->checkpoint.asked = NULL;
-  const char *why = read_side(&asked, c, o);
+  file->asked = NULL;
+  const char *why = read_side(&asked, p, o);
   if (why == NULL)
-    why = read_side(&saved, c, c->o);
+    why = read_side(&saved, p, p->o);
   for (uint32_t i = 0; why == NULL && i < typed->n_given; i++) {
     const struct option_given *given = &typed->given[i];
-    if (settings_has(given->option) && !loaded_ignores(&c->loaded, given->option) &&
-        !agrees(c, given, &asked, &saved))
-      why = checkpoint_mismatch(&c->checkpoint, c->loaded.arena,
-                                arena_printf(c->loaded.arena,
+    if (settings_has(given->option) && !loaded_ignores(p->loaded, given->option) &&
+        !agrees(p, given, &asked, &saved))
+      why = checkpoint_mismatch(file, p->loaded->arena,
+                                arena_printf(p->loaded->arena,
                                              "--%s differs; leave it out to resume",
                                              options_entry(given->option)->name));
   }
-  if (why == NULL && *c->checkpoint.options != '\0' && !check_given(c, OPTION_QUIET)) {
-    fputs("note: resuming with ", c->o->messages);
-    fail_print_clean(c->o->messages, c->checkpoint.options);
-    fputc('\n', c->o->messages);
+  if (why == NULL && *file->options != '\0' && !p->o->value[OPTION_QUIET].given) {
+    fputs("note: resuming with ", p->o->messages);
+    fail_print_clean(p->o->messages, file->options);
+    fputc('\n', p->o->messages);
   }
   return why;
 }

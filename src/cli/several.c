@@ -7,8 +7,9 @@
  */
 #include "cli/several.h"
 
-#include "cli/check.h"
+#include "cli/driver.h"
 #include "cli/fail.h"
+#include "cli/loaded.h"
 #include "cli/target.h"
 
 #include "base/clock.h"
@@ -92,20 +93,20 @@ static void send_answer(int to, struct head *head, struct texts *texts) {
 static void check_one(const struct several *s, const char *path, int to) {
   struct options o = *s->o;
   struct texts texts = {0};
-  struct check c;
   if (!texts_open(&texts))
     return;
   o.n_operands = 1;
   o.operand[0] = path;
   o.messages = texts.file[MESSAGES];
   o.value[OPTION_JSON] = (struct option_value){0};
-  check_open(&c, &o);
-  c.writes_trail = true;
-  c.host.terminal = isatty(STDERR_FILENO) ? stderr : NULL;
+  const struct driver_request request = {.options = &o,
+                                         .host.terminal = isatty(STDERR_FILENO) ? stderr : NULL,
+                                         .writes_trail = true};
   clock_watch_signals();
-  const struct guard_stop outer = check_limit_calls(&c);
-  check_run(&c);
-  const struct outcome *outcome = &c.now.outcome;
+  struct driver *d = driver_run(&request);
+  if (d == NULL)
+    return;
+  const struct outcome *outcome = driver_result(d)->outcome;
   struct head head = {.verdict = outcome->verdict, .searched = outcome->result != NULL};
   if (head.searched) {
     head.stored = outcome->result->figures.stored;
@@ -113,14 +114,13 @@ static void check_one(const struct several *s, const char *path, int to) {
   }
   outcome_print_sentence(outcome, texts.file[SENTENCE]);
   if (outcome->trail_file != NULL)
-    fputs(c.trail_command, texts.file[AGAIN]);
-  outcome_write_json(outcome, texts.file[JSON]);
-  if (s->o->value[OPTION_STATS].given && outcome->verdict != OUTCOME_REJECTED)
-    check_print(&c, stdout);
+    fputs(driver_result(d)->trail_command, texts.file[AGAIN]);
+  driver_print_json(d, texts.file[JSON]);
+  if (s->o->value[OPTION_STATS].given)
+    driver_print(d, stdout);
   fflush(stdout);
   send_answer(to, &head, &texts);
-  guard_stop_by(outer);
-  check_close(&c);
+  driver_close(d);
 }
 
 /* ---- and what came of it ----------------------------------------------------------- */

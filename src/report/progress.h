@@ -26,4 +26,12 @@ void progress_begin(struct progress *, FILE *out, const struct search_limit_opti
 void progress_show(struct progress *, const struct search_figures *);
 void progress_end(struct progress *);
 
+/* Who is told of the progress of a verification. */
+struct progress_host {
+  FILE *terminal; /* gets a progress line; or NULL */
+  /* Called about ten times per second, and returns false to stop the search; or NULL. */
+  bool (*progress)(void *context, const struct search_figures *);
+  void *context;
+};
+
 #endif
