@@ -15,10 +15,7 @@
 #include "search/error/parents.h"
 #include "search/error/way.h"
 #include "search/frontier/frontier.h"
-#include "search/reduce/onward.h"
-#include "search/reduce/reduce.h"
-#include "search/reduce/streak.h"
-#include "search/reduce/worth.h"
+#include "search/reduce/reducer.h"
 #include "search/search.h"
 #include "search/watch.h"
 
@@ -88,14 +85,6 @@ struct worker_clock {
   bool is_saved;            /* for tests: once is enough */
 };
 
-/* How a state was fired with a reduction that chooses. */
-enum choose_how {
-  CHOOSE_NOT,  /* it was not tried, for of late it brought too little */
-  CHOOSE_ALL,  /* nothing could be left out */
-  CHOOSE_REST, /* something could, but all that was chosen leads back: the rest was fired too */
-  CHOOSE_LEFT  /* + the grade: some events were left out */
-};
-
 /* What was fired ahead. */
 struct worker_ahead {
   uint32_t n; /* rows */
@@ -110,23 +99,8 @@ struct worker {
   struct store_work *store;
   const struct frontier_kind *order;
   struct frontier *frontier;
-  const struct reduction_kind *reduction_kind;
-  struct reduction *reduction; /* or NULL */
-  const struct reduction_kind *beside_kind;
-  struct reduction *beside; /* of one that chooses, by what is left of it; or NULL */
-  bool puts_in_order;       /* it needs events in another order than that of firing */
-  bool tells_fired;         /* it wants to know what was fired */
-  bool chooses;             /* it chooses events: choose.c */
-  bool may_ignore;          /* what is put off may matter: the rest may have to be fired */
-  bool chooses_same;        /* in each state either what it always chooses there, or all */
-  bool asks_to_fire;        /* and then asks the store whether they lead back */
-  bool leads_onward;        /* what was chosen last leads to a state of these: */
-  struct onward onward;     /* if the order is numbered */
-  struct streaks streaks;   /* where it does not ask the store */
-  struct rows_met met;      /* for rows that are put */
-  const uint64_t *spared;   /* what worker_skip() says of the state that is fired */
-  uint32_t how;             /* enum choose_how: the last state was fired, ahead or not */
-  struct worth worth;       /* of the grades of that reduction */
+  struct reducer reducer;
+  struct rows_met met; /* for rows that are put */
   struct watches watches;
   struct worker_ahead ahead;
   struct search_figures figures;
@@ -162,16 +136,14 @@ void worker_close_order(struct worker *);
 
 /* reduce/apply.c */
 
-/* False if the budget is exhausted. */
-bool worker_open_reduction(struct worker *);
-void worker_close_reduction(struct worker *);
 /* The actions that need not be fired in a state, because of how it was discovered, or NULL:
  * none. */
 static inline const uint64_t *worker_skip(const struct worker *w, const struct open *open) {
-  if (w->beside != NULL)
-    return w->beside_kind->skip(w->beside, open);
-  return w->reduction == NULL || w->chooses ? NULL
-                                            : w->reduction_kind->skip(w->reduction, open);
+  if (w->reducer.beside != NULL)
+    return w->reducer.beside_kind->skip(w->reducer.beside, open);
+  return w->reducer.reduction == NULL || w->reducer.chooses
+             ? NULL
+             : w->reducer.kind->skip(w->reducer.reduction, open);
 }
 /* With puts_in_order: rows [from, n) were fired; puts them in the order of actions. */
 void worker_put_in_order(struct worker *, struct ts_batch *, uint32_t from);
@@ -185,12 +157,12 @@ bool worker_any_enabled(const struct worker *, const struct open *);
 /* With `chooses`, of a state that is about to be fired from its beginning: whether it is worth
  * choosing. Then worker_fire_enough() follows. */
 static inline bool worker_tries(struct worker *w, const struct open *open) {
-  streaks_come_to(&w->streaks, open->depth);
-  return w->worth.tries != 0;
+  streaks_come_to(&w->reducer.streaks, open->depth);
+  return w->reducer.worth.tries != 0;
 }
 /* Appends the successors of a state that are enough, from its beginning on, or
- * all of them, with hashes unless there are faults among them, and sets w->how. True: there are
- * more than fit, and *cursor says where to go on. */
+ * all of them, with hashes unless there are faults among them, and sets w->reducer.how. True:
+ * there are more than fit, and *cursor says where to go on. */
 bool worker_fire_enough(struct worker *, const struct open *, struct ts_event *cursor);
 /* Counts how a state was fired, and with how many events. */
 static inline void worker_count_choice(struct worker *w, uint32_t how, uint32_t events) {
@@ -201,7 +173,7 @@ static inline void worker_count_choice(struct worker *w, uint32_t how, uint32_t 
     choice->reduced[how - CHOOSE_LEFT]++;
   else
     choice->refused += how == CHOOSE_REST;
-  worth_turn(&w->worth, how < CHOOSE_LEFT, events);
+  worth_turn(&w->reducer.worth, how < CHOOSE_LEFT, events);
 }
 /* Rows [from, to) were answered: those that are new are known to be reached. */
 void worker_see_reached(struct worker *, const struct rows *, uint32_t from, uint32_t to);
@@ -222,7 +194,7 @@ enum {
 /* Rows from this one on are all that was fired but for worker_skip(). */
 static inline void worker_note_beside(const struct worker *w, struct ts_batch *batch,
                                       uint32_t from) {
-  for (uint32_t i = from; w->chooses && i < batch->n; i++)
+  for (uint32_t i = from; w->reducer.chooses && i < batch->n; i++)
     batch->edge[i].note = CHOOSE_BESIDE;
 }
 
@@ -266,7 +238,7 @@ bool way_keep_parents(struct search *);
 void way_close(struct search *);
 /* Whether a state with this number among its parent's successors is of few (open.h). */
 static inline bool way_is_of_few(const struct worker *w, uint32_t nth) {
-  uint32_t note = w->chooses ? nth % (CHOOSE_NOTES + 1) : 0;
+  uint32_t note = w->reducer.chooses ? nth % (CHOOSE_NOTES + 1) : 0;
   return note > 0 && note <= CHOOSE_MOST;
 }
 /* The path that kept parents know, which the search need not go by any more. */

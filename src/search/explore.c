@@ -47,7 +47,7 @@ static void fire_ahead(struct worker *w, struct open_range *range) {
 /* Whether events of the state that is fired next may be left out by what the store answers
  * then: it is not fired ahead. */
 static bool next_asks(const struct worker *w) {
-  return w->asks_to_fire && w->worth.tries != 0;
+  return w->reducer.asks_to_fire && w->reducer.worth.tries != 0;
 }
 
 static void ask(struct worker *w, struct open_range *range) {

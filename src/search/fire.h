@@ -31,7 +31,7 @@ static inline bool worker_fire(struct worker *w, const struct open *open,
   if (left == 2)
     batch->n = from;
   assert(left == 0 || batch->n > from || w->search->stop);
-  if (w->puts_in_order)
+  if (w->reducer.puts_in_order)
     worker_put_in_order(w, batch, from);
   return left != 0;
 }

@@ -37,7 +37,7 @@ static void ask_parts(struct search *s, struct search_figures *figures) {
       parents > figures->memory.parents ? parents : figures->memory.parents;
   for (uint32_t g = 0; g < SEARCH_GRADES; g++)
     figures->choice.stopped[g] =
-        w->worth.grade[g].stopped && !(s->options->reduce.without >> g & 1);
+        w->reducer.worth.grade[g].stopped && !(s->options->reduce.without >> g & 1);
   figures->memory.resident = budget_peak_resident();
   if (w->frontier != NULL)
     w->order->report(w->frontier, figures);

@@ -101,7 +101,7 @@ static bool pass_figures(struct search *s, struct sink *sink) {
   sink_section(sink, "figures");
   sink_same(sink, sizeof w->figures, "was written by another version of this program");
   sink_pass(sink, &w->figures, sizeof w->figures);
-  sink_pass(sink, &w->worth, sizeof w->worth);
+  sink_pass(sink, &w->reducer.worth, sizeof w->reducer.worth);
   sink_pass(sink, &seconds, sizeof seconds);
   sink_pass(sink, &w->found, sizeof w->found);
   sink_pass(sink, &w->lost, sizeof w->lost);
@@ -142,12 +142,7 @@ bool search_pass(struct search *s, struct sink *sink) {
   sink_section(sink, w->order->name);
   if (!w->order->pass(w->frontier, sink))
     return false;
-  if (w->reduction != NULL && !w->reduction_kind->pass(w->reduction, sink))
-    return false;
-  if (w->chooses &&
-      !(onward_pass(&w->onward, s->budget, sink) && streaks_pass(&w->streaks, sink)))
-    return false;
-  if (w->beside != NULL && !w->beside_kind->pass(w->beside, sink))
+  if (!reducer_pass(&w->reducer, s->budget, sink))
     return false;
   sink_section(sink, w->engine->name);
   if (w->engine->pass != NULL && !w->engine->pass(w, sink))

@@ -82,8 +82,10 @@ static bool open_parts(struct search *s) {
   s->hash = hash_open(s->shape, s->options->seed, s->budget);
   if (s->hash == NULL || !open_store(s) || !worker_open_walk(w) || !tree_open(w, worker_tick))
     return false;
-  if (s->options->reduce.kind != NULL && !worker_open_reduction(w))
+  if (s->options->reduce.kind != NULL &&
+      !reducer_open(&w->reducer, s->shape, s->options, s->budget))
     return false;
+  w->figures.choice.is_used = w->reducer.chooses;
   if (engine->open != NULL && !engine->open(w))
     return false;
   if ((engine->needs & ENGINE_ORDER) && !worker_open_order(w, false))
@@ -124,7 +126,7 @@ static void close_parts(struct search *s) {
   search_close_moving(s);
   way_close(s);
   parents_free(&s->parents);
-  worker_close_reduction(w);
+  reducer_close(&w->reducer, s->budget);
   tree_close(s);
   close_store(s);
   if (s->hash != NULL)

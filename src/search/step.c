@@ -57,7 +57,7 @@ static bool fire_again(struct worker *w, struct open *open) {
   struct ts_batch *batch = &open->into->batch;
   uint32_t from = batch->n;
   bool again = open->noted.action != 0 || open->noted.choice != 0;
-  if (!w->chooses || !again)
+  if (!w->reducer.chooses || !again)
     return fire(w, open, &open->cursor);
   bool more = worker_fire(w, open, &open->cursor, NULL);
   for (uint32_t i = from; i < batch->n; i++)
@@ -68,9 +68,9 @@ static bool fire_again(struct worker *w, struct open *open) {
 /* The same of a state of which nothing was fired: those that are enough, where that is tried,
  * with hashes then if there are no faults. */
 static bool fire_first(struct worker *w, const struct open *open, struct ts_event *cursor) {
-  if (w->chooses && worker_tries(w, open))
+  if (w->reducer.chooses && worker_tries(w, open))
     return worker_fire_enough(w, open, cursor);
-  w->how = CHOOSE_NOT;
+  w->reducer.how = CHOOSE_NOT;
   return fire(w, open, cursor);
 }
 
@@ -78,13 +78,13 @@ void step_ahead(struct worker *w, struct open *open) {
   struct rows *rows = open->into;
   struct worker_ahead *ahead = &w->ahead;
   ahead->cursor = (struct ts_event){0, 0};
-  if (w->asks_to_fire) { /* for now it does not know all that it will */
-    w->how = CHOOSE_NOT;
+  if (w->reducer.asks_to_fire) { /* for now it does not know all that it will */
+    w->reducer.how = CHOOSE_NOT;
     ahead->more = fire(w, open, &ahead->cursor);
   } else {
     ahead->more = fire_first(w, open, &ahead->cursor);
   }
-  ahead->how = w->how;
+  ahead->how = w->reducer.how;
   ahead->n = rows->batch.n;
   ahead->hashed = worker_faults(&rows->batch, 0) == TS_FINE;
   if (!ahead->hashed)
@@ -103,15 +103,15 @@ static bool fire_state(struct worker *w, struct open *open) {
     rows->batch.n = w->ahead.n;
     open->cursor = w->ahead.cursor;
     more = w->ahead.more;
-    w->how = w->ahead.how;
+    w->reducer.how = w->ahead.how;
   } else if (begins) {
     more = fire_first(w, open, &open->cursor);
   } else {
-    w->how = CHOOSE_NOT;
+    w->reducer.how = CHOOSE_NOT;
     more = fire_again(w, open);
   }
-  if (w->chooses && begins)
-    worker_count_choice(w, w->how, rows->batch.n - from);
+  if (w->reducer.chooses && begins)
+    worker_count_choice(w, w->reducer.how, rows->batch.n - from);
   if (rows->batch.n == from) {
     if (begins && !more && !open_is_noted(open) && !worker_any_enabled(w, open))
       worker_note_deadlock(w, open);
@@ -122,7 +122,7 @@ static bool fire_state(struct worker *w, struct open *open) {
   bool faults = worker_faults(&rows->batch, from) != TS_FINE;
   if (faults)
     worker_note_faults(w, open, from);
-  if (faults || w->how == CHOOSE_NOT) /* else they were hashed to choose among them */
+  if (faults || w->reducer.how == CHOOSE_NOT) /* else they were hashed to choose among them */
     worker_hash(w, open, from);
   return more;
 }
@@ -196,7 +196,7 @@ bool step_fire(struct worker *w, struct open *open) {
     more = look_deeper(w, open);
   else
     more = root ? fire_root(w, open) : fire_state(w, open);
-  if (w->tells_fired && !root)
+  if (w->reducer.tells_fired && !root)
     worker_reduction_fired(w, open, from, !more);
   uint32_t n = rows->batch.n;
   name_parent(rows, from, open->number, rows->has_parents ? tree_name(s, open) : STORE_NONE);
@@ -280,7 +280,7 @@ static uint32_t settle(struct worker *w, struct open_range *range, uint32_t from
   figures->events += root ? 0 : n;
   if (s->shape->n_properties > 0)
     check_states(w, range, from, to);
-  if (w->chooses && w->worth.n_notes > 0)
+  if (w->reducer.chooses && w->reducer.worth.n_notes > 0)
     worker_see_reached(w, rows, from, to);
   return w->watches.hear & WATCH_ANSWERED ? tell(w, range, from, to) : to;
 }

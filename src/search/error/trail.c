@@ -30,12 +30,12 @@ bool worker_follow(struct worker *w, const uint8_t *row, uint32_t *length, uint3
   if (row != parent)
     memcpy(parent, row, walk->stride);
   const uint64_t *skip = NULL;
-  uint32_t note = w->chooses ? nth % (CHOOSE_NOTES + 1) : CHOOSE_BESIDE;
+  uint32_t note = w->reducer.chooses ? nth % (CHOOSE_NOTES + 1) : CHOOSE_BESIDE;
   if (note == CHOOSE_BESIDE)
     skip = worker_skip(w, &open);
   else if (note != 0)
     skip = worker_choose_again(w, parent, *length, note);
-  nth /= w->chooses ? CHOOSE_NOTES + 1 : 1;
+  nth /= w->reducer.chooses ? CHOOSE_NOTES + 1 : 1;
   for (bool more = true; more;) {
     walk->n = 0;
     more = ts_code(ts)->successors(ts, parent, *length, &cursor, skip, walk) != 0;

@@ -49,24 +49,25 @@ static void ask_store(struct worker *w, const struct open *open, uint32_t from) 
   struct rows *rows = open->into;
   for (uint32_t i = from; i < rows->batch.n && rows->has_parents; i++)
     rows->parent[i] = tree_name(w->search, open);
-  if (w->asks_to_fire)
+  if (w->reducer.asks_to_fire)
     w->search->store_kind->find(w->store, rows, from, rows->batch.n);
 }
 
 /* The number from which on states are open, as the store counts them; STORE_NONE: they are not
  * counted so. */
 static uint64_t first_open(const struct worker *w) {
-  return w->asks_to_fire && (w->order->traits & FRONTIER_NUMBERED)
+  return w->reducer.asks_to_fire && (w->order->traits & FRONTIER_NUMBERED)
              ? w->order->first_open(w->frontier)
              : STORE_NONE;
 }
 
 /* A state was tried, and fired in full or not: what later choices have to know of it. */
 static void note_fired(struct worker *w, const struct open *open, bool in_full) {
-  if (w->asks_to_fire) {
-    if ((in_full || w->leads_onward) && first_open(w) != STORE_NONE)
-      onward_add(&w->onward, open->number, w->search->budget);
-  } else if (w->may_ignore && !in_full && !streaks_add(&w->streaks, open->depth, open->raw)) {
+  if (w->reducer.asks_to_fire) {
+    if ((in_full || w->reducer.leads_onward) && first_open(w) != STORE_NONE)
+      onward_add(&w->reducer.onward, open->number, w->search->budget);
+  } else if (w->reducer.may_ignore && !in_full &&
+             !streaks_add(&w->reducer.streaks, open->depth, open->raw)) {
     search_limit(w->search, SEARCH_MEMORY);
   }
 }
@@ -77,21 +78,23 @@ static bool leads_on(struct worker *w, const struct open *open, uint32_t from,
                      const struct left *left) {
   const struct rows *rows = open->into;
   uint64_t first = first_open(w);
-  bool on = !w->may_ignore;
-  w->leads_onward = false;
-  for (uint32_t i = from; i < rows->batch.n && w->may_ignore; i++) {
+  bool on = !w->reducer.may_ignore;
+  w->reducer.leads_onward = false;
+  for (uint32_t i = from; i < rows->batch.n && w->reducer.may_ignore; i++) {
     if (goes(rows, from, i, left))
       continue;
-    if (!w->asks_to_fire) {
-      if (rows->raw[i] != open->raw && !streaks_have(&w->streaks, open->depth, rows->raw[i]))
+    if (!w->reducer.asks_to_fire) {
+      if (rows->raw[i] != open->raw &&
+          !streaks_have(&w->reducer.streaks, open->depth, rows->raw[i]))
         return true;
       continue;
     }
     bool is_new = rows->answer[i] == STORE_NEW;
     on |= is_new || rows->ref[i] >= first;
-    w->leads_onward |= !is_new && first != STORE_NONE && onward_has(&w->onward, rows->ref[i]);
+    w->reducer.leads_onward |=
+        !is_new && first != STORE_NONE && onward_has(&w->reducer.onward, rows->ref[i]);
   }
-  return on || w->leads_onward;
+  return on || w->reducer.leads_onward;
 }
 
 /* ---- what it brings -------------------------------------------------------------------- */
@@ -104,13 +107,13 @@ static void note_left(struct worker *w, const struct open *open, enum search_gra
   while (i < rows->batch.n && !goes(rows, from, i, left))
     i++;
   if (i == rows->batch.n) { /* a guess that left out nothing saves nothing */
-    worth_note_nothing(&w->worth, grade);
+    worth_note_nothing(&w->reducer.worth, grade);
     return;
   }
   if (rows->has_parents)
     rows->parent[i] = tree_name(w->search, open);
   w->search->store_kind->find(w->store, rows, i, i + 1);
-  worth_note(&w->worth, grade, rows->raw[i], rows->answer[i] != STORE_NEW);
+  worth_note(&w->reducer.worth, grade, rows->raw[i], rows->answer[i] != STORE_NEW);
 }
 
 /* The same of events that were not even fired: they are now. */
@@ -155,7 +158,7 @@ static void note_walk(struct worker *w, const struct open *open) {
   }
   if (steps > 0) {
     w->search->store_kind->find(w->store, rows, at, at + 1);
-    worth_note_walk(&w->worth, rows->raw[at], rows->answer[at] != STORE_NEW);
+    worth_note_walk(&w->reducer.worth, rows->raw[at], rows->answer[at] != STORE_NEW);
   }
   batch->n = at;
 }
@@ -168,9 +171,9 @@ enum { LOOKS_GUESS = 40, LOOKS_CHOICE = 60, LOOKS_EVENT = 30 };
 /* Whether a grade is tried in this state. In a product, where one is tried, all are: what is
  * left out there must not depend on the claim (docs/methods/por.md). */
 static bool tries(const struct worker *w, enum search_grade grade) {
-  if (w->chooses_same)
+  if (w->reducer.chooses_same)
     return (w->search->options->reduce.without >> grade & 1) == 0;
-  return w->worth.tries >> grade & 1;
+  return w->reducer.worth.tries >> grade & 1;
 }
 
 /* What came of a try. */
@@ -184,7 +187,8 @@ static enum tried fire_guess(struct worker *w, const struct open *open, uint32_t
   static const struct left nothing = {NULL, 0};
   enum tried tried = TRIED_NOTHING;
   const uint64_t *skip;
-  while (*which < CHOOSE_EACH && (skip = w->reduction_kind->guess(w->reduction)) != NULL) {
+  while (*which < CHOOSE_EACH &&
+         (skip = w->reducer.kind->guess(w->reducer.reduction)) != NULL) {
     struct ts_event cursor = {0, 0};
     bool more = worker_fire(w, open, &cursor, skip);
     if (batch->n == from && !more)
@@ -194,7 +198,8 @@ static enum tried fire_guess(struct worker *w, const struct open *open, uint32_t
       worker_hash(w, open, from);
       ask_store(w, open, from);
       if (leads_on(w, open, from, &nothing)) {
-        if (worth_won(&w->worth, SEARCH_GRADE_ALONE, worth_rest(&w->worth, batch->n - from)))
+        if (worth_won(&w->reducer.worth, SEARCH_GRADE_ALONE,
+                      worth_rest(&w->reducer.worth, batch->n - from)))
           note_unfired(w, open, skip);
         return TRIED_FINE;
       }
@@ -232,7 +237,7 @@ static void keep_first(const struct worker *w, const struct rows *rows, uint32_t
     return;
   for (uint32_t i = from; leave != NULL && i < rows->batch.n; i++)
     choice.leave |= (uint64_t)is_left(rows, i, leave) << (i - from);
-  w->reduction_kind->keep(w->reduction, grade, &choice);
+  w->reducer.kind->keep(w->reducer.reduction, grade, &choice);
 }
 
 /* What may be left out goes. */
@@ -243,9 +248,9 @@ static void leave_out(struct worker *w, const struct open *open, struct fired *f
   for (uint32_t i = f->from; i < rows->batch.n; i++) {
     bool out_too = goes(rows, f->from, i, left);
     out += out_too;
-    saved += out_too && !is_left(rows, i, w->spared);
+    saved += out_too && !is_left(rows, i, w->reducer.spared);
   }
-  if (worth_won(&w->worth, grade, saved)) {
+  if (worth_won(&w->reducer.worth, grade, saved)) {
     hash_fired(w, open, f);
     note_left(w, open, grade, f->from, left);
   }
@@ -262,10 +267,10 @@ static enum tried take_choice(struct worker *w, const struct open *open, struct 
   uint64_t work = 0;
   hash_fired(w, open, f);
   if (!f->seen)
-    w->reduction_kind->sees(w->reduction, batch->edge + f->from, batch->n - f->from);
+    w->reducer.kind->sees(w->reducer.reduction, batch->edge + f->from, batch->n - f->from);
   f->seen = true;
   for (uint32_t i = 0; i < CHOOSE_EACH; i++) {
-    left.actions = w->reduction_kind->choose(w->reduction, grade, i, &work);
+    left.actions = w->reducer.kind->choose(w->reducer.reduction, grade, i, &work);
     if (i == 0)
       keep_first(w, open->into, f->from, grade, left.actions, work);
     if (left.actions == NULL)
@@ -279,7 +284,8 @@ static enum tried take_choice(struct worker *w, const struct open *open, struct 
     tried = TRIED_FINE;
     break;
   }
-  worth_tried(&w->worth, grade, work + LOOKS_CHOICE + LOOKS_EVENT * (batch->n - f->from));
+  worth_tried(&w->reducer.worth, grade,
+              work + LOOKS_CHOICE + LOOKS_EVENT * (batch->n - f->from));
   return tried;
 }
 
@@ -292,7 +298,7 @@ static enum tried take_known(struct worker *w, const struct open *open, struct f
   const struct left left = {NULL, choice->leave};
   const uint64_t work = choice->work;
   bool is_some = choice->is_some;
-  if (is_some && w->may_ignore) {
+  if (is_some && w->reducer.may_ignore) {
     hash_fired(w, open, f);
     ask_fired(w, open, f);
   }
@@ -300,7 +306,8 @@ static enum tried take_known(struct worker *w, const struct open *open, struct f
     return take_choice(w, open, f, grade, which);
   if (is_some)
     leave_out(w, open, f, grade, &left);
-  worth_tried(&w->worth, grade, work + LOOKS_CHOICE + LOOKS_EVENT * (batch->n - f->from));
+  worth_tried(&w->reducer.worth, grade,
+              work + LOOKS_CHOICE + LOOKS_EVENT * (batch->n - f->from));
   return is_some ? TRIED_FINE : TRIED_NOTHING;
 }
 
@@ -316,14 +323,14 @@ static enum tried fire_choice(struct worker *w, const struct open *open, uint32_
     return TRIED_NOTHING;
   const bool has_choice = !*more && batch->n - from > 1;
   if (has_choice && !tries(w, SEARCH_GRADE_ALONE)) /* else it has looked */
-    w->reduction_kind->look(w->reduction, open->row, open->length);
+    w->reducer.kind->look(w->reducer.reduction, open->row, open->length);
   for (uint32_t g = SEARCH_GRADE_CLUSTER; g < SEARCH_GRADES && has_choice; g++) {
     enum search_grade grade = (enum search_grade)g;
     uint32_t which = 0;
     if (!tries(w, grade))
       continue;
-    const struct reduction_choice *known =
-        w->reduction_kind->recall(w->reduction, grade, batch->edge + from, batch->n - from);
+    const struct reduction_choice *known = w->reducer.kind->recall(
+        w->reducer.reduction, grade, batch->edge + from, batch->n - from);
     enum tried one = known == NULL ? take_choice(w, open, &fired, grade, &which)
                                    : take_known(w, open, &fired, grade, known, &which);
     tried = one > tried ? one : tried;
@@ -346,10 +353,11 @@ static void note_rows(struct ts_batch *batch, uint32_t from, uint32_t note) {
 static void take_out_beside(const struct worker *w, const struct open *open, uint32_t from,
                             bool chosen) {
   struct rows *rows = open->into;
-  if (w->spared == NULL || (chosen && !(w->beside_kind->traits & REDUCTION_PATH)))
+  if (w->reducer.spared == NULL ||
+      (chosen && !(w->reducer.beside_kind->traits & REDUCTION_PATH)))
     return;
   bool faults = worker_faults(&rows->batch, from) != TS_FINE;
-  take_out(rows, from, &(struct left){w->spared, 0});
+  take_out(rows, from, &(struct left){w->reducer.spared, 0});
   if (!chosen)
     worker_note_beside(w, &rows->batch, from);
   if (faults && worker_faults(&rows->batch, from) == TS_FINE)
@@ -361,24 +369,24 @@ bool worker_fire_enough(struct worker *w, const struct open *open, struct ts_eve
   uint32_t from = batch->n, note = 0;
   bool more = false, back = false;
   enum tried tried = TRIED_NOTHING;
-  w->spared = worker_skip(w, open);
+  w->reducer.spared = worker_skip(w, open);
   if (first_open(w) != STORE_NONE)
-    onward_come_to(&w->onward, open->number, w->search->budget);
-  if (worth_walks(&w->worth) && !open->into->has_parents)
+    onward_come_to(&w->reducer.onward, open->number, w->search->budget);
+  if (worth_walks(&w->reducer.worth) && !open->into->has_parents)
     note_walk(w, open);
   if (tries(w, SEARCH_GRADE_ALONE)) {
-    uint64_t work = w->reduction_kind->look(w->reduction, open->row, open->length);
+    uint64_t work = w->reducer.kind->look(w->reducer.reduction, open->row, open->length);
     tried = fire_guess(w, open, from, &note);
-    worth_tried(&w->worth, SEARCH_GRADE_ALONE, work + LOOKS_GUESS);
+    worth_tried(&w->reducer.worth, SEARCH_GRADE_ALONE, work + LOOKS_GUESS);
     back = tried == TRIED_BACK;
   }
-  w->how = CHOOSE_LEFT + SEARCH_GRADE_ALONE;
+  w->reducer.how = CHOOSE_LEFT + SEARCH_GRADE_ALONE;
   if (tried != TRIED_FINE) {
     tried = fire_choice(w, open, from, cursor, &more, &note);
     back |= tried == TRIED_BACK;
-    w->how = back ? CHOOSE_REST : CHOOSE_ALL;
+    w->reducer.how = back ? CHOOSE_REST : CHOOSE_ALL;
     if (tried == TRIED_FINE)
-      w->how = CHOOSE_LEFT + (note - 1) / CHOOSE_EACH;
+      w->reducer.how = CHOOSE_LEFT + (note - 1) / CHOOSE_EACH;
   }
   note_fired(w, open, tried != TRIED_FINE);
   if (tried == TRIED_FINE)
@@ -389,25 +397,25 @@ bool worker_fire_enough(struct worker *w, const struct open *open, struct ts_eve
 
 void worker_see_reached(struct worker *w, const struct rows *rows, uint32_t from, uint32_t to) {
   for (uint32_t i = from; i < to; i++)
-    if (rows->answer[i] == STORE_NEW && worth_may_know(&w->worth, rows->raw[i]))
-      worth_reached(&w->worth, rows->raw[i]);
+    if (rows->answer[i] == STORE_NEW && worth_may_know(&w->reducer.worth, rows->raw[i]))
+      worth_reached(&w->reducer.worth, rows->raw[i]);
 }
 
 const uint64_t *worker_choose_again(struct worker *w, const uint8_t *row, uint32_t length,
                                     uint32_t note) {
-  const struct reduction_kind *kind = w->reduction_kind;
+  const struct reduction_kind *kind = w->reducer.kind;
   const struct ts *ts = w->search->ts;
   struct ts_batch *walk = &w->walk;
   struct ts_event cursor = {0, 0};
-  kind->look(w->reduction, row, length);
+  kind->look(w->reducer.reduction, row, length);
   for (bool more = true; more;) {
     walk->n = 0;
     more = ts_code(ts)->successors(ts, row, length, &cursor, NULL, walk) != 0;
-    kind->sees(w->reduction, walk->edge, walk->n);
+    kind->sees(w->reducer.reduction, walk->edge, walk->n);
   }
   walk->n = 0;
   uint64_t work = 0;
   /* cppcheck-suppress returnDanglingLifetime; what comes back is the reduction's own */
-  return kind->choose(w->reduction, (enum search_grade)((note - 1) / CHOOSE_EACH),
+  return kind->choose(w->reducer.reduction, (enum search_grade)((note - 1) / CHOOSE_EACH),
                       (note - 1) % CHOOSE_EACH, &work);
 }

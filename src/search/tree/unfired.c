@@ -64,7 +64,7 @@ void unfired_close(struct tree *tree) {
 static bool note_fired(struct unfired *u, const struct worker *w, const struct open *open,
                        uint32_t from) {
   const struct ts_batch *batch = &open->into->batch;
-  if (w->chooses && from < batch->n && open_is_of_few(&batch->edge[from])) {
+  if (w->reducer.chooses && from < batch->n && open_is_of_few(&batch->edge[from])) {
     memset(u->fired, 0, u->words * sizeof *u->fired);
     for (uint32_t i = from; i < batch->n; i++)
       bits_set(u->fired, batch->edge[i].event.action);
