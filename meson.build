@@ -32,7 +32,9 @@ include = include_directories('src', 'include')
 # Meson's own. The first python3 of PATH may be a script that looks for one, for half a second each time.
 python = import('python').find_installation()
 
-# One library per floor, so that the linker sees the same order as the house.
+version_flag = '-DCAIRN_VERSION="' + meson.project_version() + '"'
+
+# One static library per layer, lowest first.
 subdir('src/base')
 subdir('src/ts')
 subdir('src/store')
@@ -43,22 +45,25 @@ subdir('src/native')
 subdir('src/foreign')
 subdir('src/lang')
 subdir('src/report')
+subdir('src/options')
+subdir('src/driver')
+subdir('src/bench')
 subdir('src/cli')
+driver_parts = [driver_lib, options_lib, report_lib, lang_lib, foreign_lib, native_lib, net_lib, ir_lib,
+  search_lib, store_lib, ts_lib, base_lib]
+program_parts = [cli_lib, bench_lib] + driver_parts
 
 # Here and not in a folder, so that it is build/cairn.
-cairn = executable('cairn', 'src/cli/main.c', c_args: cli_version, include_directories: include,
-  link_with: [cli_lib, report_lib, lang_lib, foreign_lib, native_lib, net_lib, ir_lib, search_lib, store_lib, ts_lib, base_lib],
+cairn = executable('cairn', 'src/cli/main.c', c_args: version_flag, include_directories: include,
+  link_with: program_parts,
   dependencies: external, install: true)
 
 install_headers('include/cairn/cairn.h', 'include/cairn/model.h', subdir: 'cairn')
 
 # Cairn as a library: the same object files. Only what cairn.h promises can be seen from outside.
-parts = [cli_lib, report_lib, lang_lib, foreign_lib, native_lib, net_lib, ir_lib, search_lib, store_lib, ts_lib, base_lib]
 # Not with sanitizers, nor traced for fuzzing.
 has_library = not fuzzing and get_option('b_sanitize') == 'none'
-if has_library
-  subdir('src/library')
-endif
+subdir('src/library')
 
 # The program's table of options prints both.
 pages = []

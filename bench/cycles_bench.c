@@ -23,7 +23,7 @@
 #include "search/frontier/frontier.h"
 #include "search/search.h"
 #include "ts/claim.h"
-#include "ts/product.h"
+#include "ts/product/product.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -34,7 +34,7 @@ subdir('docs')
 root = meson.project_source_root()
 build = meson.project_build_root()
 tools = root / 'tools'
-foreach name, argument : {'floors': root, 'cycles': build, 'map': root, 'lengths': root}
+foreach name, argument : {'floors': [root, build], 'cycles': build, 'map': root, 'lengths': root}
   test(name, python, args: [tools / name + '.py', argument], suite: 'structure')
   test(name + '-selftest', python, args: [tools / name + '.py', '--selftest'], suite: 'structure')
 endforeach

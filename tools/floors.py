@@ -8,7 +8,10 @@ Inside a floor, modules (a .c with its .h) must not include each other in a cycl
 A floor's front header (ts/ts.h) stands for itself: it is the contract that the parts
 of the floor share; cycles.py sees to it that they do not call back through it.
 
-    floors.py [SOURCE_ROOT]    exit 1 and one line per violation
+Some folders order their subfolders as well (ORDER). These share one header, so that includes
+do not show all uses; with a build folder, the same rules are applied to its symbols.
+
+    floors.py [SOURCE_ROOT [BUILD_FOLDER]]    exit 1 and one line per violation
     floors.py --selftest
 """
 
@@ -17,10 +20,16 @@ import sys
 import tempfile
 from pathlib import Path
 
+from cycles import objects, uses
 from digraph import cycles
 
+BELOW_DRIVER = {"options", "report", "search", "store", "lang", "native", "ir", "net", "ts", "base"}
 MAY_INCLUDE = {
-    "cli": {"report", "search", "store", "lang", "native", "ir", "net", "ts", "base"},
+    "cli": {"bench", "driver"} | BELOW_DRIVER,
+    "bench": {"driver", "options", "report", "search", "lang", "base"},
+    "library": {"driver", "options", "report", "search", "lang", "ts", "base"},
+    "driver": BELOW_DRIVER,
+    "options": {"search", "store", "base"},
     "report": {"search", "ts", "base"},
     "search": {"store", "ts", "base"},
     "store": {"ts", "base"},
@@ -32,6 +41,17 @@ MAY_INCLUDE = {
     "ts": {"base"},
     "base": set(),
 }
+
+# Subfolders, lowest first: each may use those before it. "." stands for the .c files of the folder itself; without
+# it the folder may hold only headers, which are shared by all its subfolders.
+ORDER = {
+    "ir": ["model", "layout", "deps", "opt", "explain", "values", "backward"],
+    "native/emit": ["common", "static", "dynamic", "backward", "."],
+    "search/reduce": ["commute", "por", "proviso", "."],
+    "ts": [".", "product", "describe", "check"],
+}
+# Folders that only these files may use from outside.
+PRIVATE = {"search/cycles": {"search/engine.c", "driver/plan.c"}}
 
 INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*"([^"]+)"', re.MULTILINE)
 
@@ -52,11 +72,40 @@ def includes(source):
 
 def module(path):
     front = path.suffix == ".h" and path.stem == path.parts[0]
-    return str(path) if front else str(path.with_suffix(""))
+    return str(path) if front or path.suffix == ".def" else str(path.with_suffix(""))
+
+
+def group(path: Path, folder: str) -> str | None:
+    """The entry of ORDER[folder] that a file belongs to; None outside the folder and for shared headers."""
+    if not path.is_relative_to(folder):
+        return None
+    parts = path.relative_to(folder).parts
+    return parts[0] if len(parts) > 1 else "." if path.suffix == ".c" else None
+
+
+def out_of_order(file: Path, target: Path, how: str) -> list[str]:
+    found = [f"src/{file} {how}: {folder} is private" for folder, users in PRIVATE.items()
+             if target.is_relative_to(folder) and not file.is_relative_to(folder) and str(file) not in users]
+    for folder, order in ORDER.items():
+        own, other = group(file, folder), group(target, folder)
+        if own in order and other in order and order.index(own) < order.index(other):
+            found.append(f"src/{file} {how}: {folder}/{own} is below {folder}/{other}")
+    return found
+
+
+def symbol_violations(build: Path) -> list[str]:
+    graph = uses(objects(build)[0])
+    found = [] if graph else ["the build has no modules"]
+    for file, used in graph.items():
+        for target, names in used.items():
+            found += out_of_order(Path(file), Path(target), f"uses {names}")
+    return found
 
 
 def violations(source):
-    found = []
+    found = [f"src/{file.relative_to(source)} belongs in a subfolder: {', '.join(order)}"
+             for folder, order in ORDER.items() for file in sorted((source / folder).rglob("*.c"))
+             if group(file.relative_to(source), folder) not in order]
     graph = {}
     for file, target in includes(source):
         own, other = file.parts[0], target.parts[0]
@@ -66,6 +115,7 @@ def violations(source):
             found.append(f"src/{file} includes {target}: {own} must not know {other}")
         elif other not in MAY_INCLUDE and not (source / target).exists():
             found.append(f"src/{file} includes {target}, which is not there")
+        found += out_of_order(file, target, f"includes {target}")
         if own == other and module(file) != module(target):
             graph.setdefault(module(file), {})[module(target)] = f"includes {target.name}"
     for cycle in cycles(graph):
@@ -94,6 +144,11 @@ def selftest():
     assert front == [], front
     other = tree({"misc/x.c": '#include "x.h"\n'})
     assert other and "no floor" in other[0], other
+    assert tree({"ir/model/a.h": "", "ir/opt/b.c": '#include "ir/model/a.h"\n'}) == []
+    upward = tree({"ir/opt/b.h": "", "ir/model/a.c": '#include "ir/opt/b.h"\n'})
+    assert upward == ["src/ir/model/a.c includes ir/opt/b.h: ir/model is below ir/opt"], upward
+    assert "subfolder" in tree({"ir/a.c": ""})[0] and "subfolder" in tree({"ir/misc/a.c": ""})[0]
+    assert "private" in tree({"search/cycles/a.h": "", "search/b.c": '#include "search/cycles/a.h"\n'})[0]
     print("floors.py: selftest passed")
 
 
@@ -102,6 +157,8 @@ def main():
         return selftest()
     root = Path(sys.argv[1] if len(sys.argv) > 1 else ".").resolve()
     found = violations(root / "src")
+    if len(sys.argv) > 2:
+        found += symbol_violations(Path(sys.argv[2]))
     for line in found:
         print(line)
     return 1 if found else 0

@@ -1,14 +1,7 @@
 #!/usr/bin/env python3
-"""map.py - docs/architecture.md names every source file, once, and no others.
+"""map.py - docs/architecture.md names every folder of src/ and no other, in at most 200 lines.
 
-A file is on the map if a line of the page starts (after a list mark, a table
-bar or nothing) with its path between backquotes:
-
-    - `src/base/budget.c`: counted memory
-
-One line may name several files of a folder: `src/base/{arena,text}.c`, `tests/a/{x.c,y.py}`.
-The line of a .c file stands for its header too (src/base/budget.h), if there is one and the
-page does not name it by itself.
+A folder is named by its path between backquotes: `src/ir/model/`, or `src/ir/{model,opt}/` for several.
 
     map.py [SOURCE_ROOT]       exit 1 and one line per difference
     map.py --selftest
@@ -16,62 +9,37 @@ page does not name it by itself.
 
 import re
 import sys
-import tempfile
-from collections import Counter
 from pathlib import Path
 
-FOLDERS = ("src", "include", "tools", "tests", "bench", "scripts")
-KINDS = {".c", ".h", ".def", ".py", ".sh"}
-ENTRY = re.compile(r"^\s*(?:[-*|]\s*)?`([^`\s]+)`", re.MULTILINE)
+MOST_LINES = 200
 
 
-def expand(name):
-    """The files that a name with braces stands for."""
-    before, brace, rest = name.partition("{")
-    inside, _, after = rest.partition("}")
-    return [before + part + after for part in inside.split(",")] if brace else [name]
-
-
-def differences(root):
-    page = root / "docs" / "architecture.md"
-    if not page.exists():
-        return ["docs/architecture.md is not there"]
-    files = {str(path.relative_to(root)) for folder in FOLDERS for path in (root / folder).rglob("*")
-             if path.is_file() and path.suffix in KINDS}
-    named = Counter(name.removeprefix("./") for entry in ENTRY.findall(page.read_text()) for name in expand(entry)
-                    if name.split("/")[0] in FOLDERS and not name.endswith("/"))
-    told = set(named) | {name[:-2] + ".h" for name in named if name.endswith(".c")}
-    found = [f"docs/architecture.md lacks {name}" for name in sorted(files - told)]
-    found += [f"docs/architecture.md names {name}, which is not there" for name in sorted(named)
-              if not (root / name).exists()]
-    found += [f"docs/architecture.md names {name} {n} times" for name, n in sorted(named.items()) if n > 1]
+def differences(page: str, folders: set[str]) -> list[str]:
+    named = set()
+    for path, names in re.findall(r"`(src/[\w/]*?)(?:\{([\w,]+)\})?/`", page):
+        named |= {path + name for name in names.split(",")}
+    found = [f"{name}/ is not in docs/architecture.md" for name in sorted(folders - named)]
+    found += [f"docs/architecture.md names {name}/, which has no sources" for name in sorted(named - folders)]
+    if page.count("\n") > MOST_LINES:
+        found.append(f"docs/architecture.md has more than {MOST_LINES} lines")
     return found
 
 
-def selftest():
-    with tempfile.TemporaryDirectory() as folder:
-        root = Path(folder)
-        for name in ("src/a/x.c", "src/a/x.h", "src/a/y.c", "src/a/w.h", "docs/architecture.md"):
-            (root / name).parent.mkdir(parents=True, exist_ok=True)
-            (root / name).write_text("")
-        page = root / "docs" / "architecture.md"
-        page.write_text("text about `src/a/z.c`\n- `src/a/x.c`: one\n- `src/a/y.c`: two\n"
-                        "- `src/a/w.h`: three\n")
-        assert differences(root) == []
-        page.write_text("- `src/a/{x,y}.c`: two\n- `src/a/{w.h}`: one\n")
-        assert differences(root) == []
-        page.write_text("- `src/a/x.c`: one\n| `src/a/x.c` | again |\n- `src/a/z.c`: three\n")
-        found = differences(root)
-        assert found == ["docs/architecture.md lacks src/a/w.h", "docs/architecture.md lacks src/a/y.c",
-                         "docs/architecture.md names src/a/z.c, which is not there",
-                         "docs/architecture.md names src/a/x.c 2 times"], found
+def selftest() -> int:
+    page = "`src/a/` and `src/a/{b,c}/`\n"
+    assert differences(page, {"src/a", "src/a/b", "src/a/c"}) == []
+    assert len(differences(page, {"src/a", "src/a/b", "src/d"})) == 2
+    assert len(differences("\n" * (MOST_LINES + 1), set())) == 1
     print("map.py: selftest passed")
+    return 0
 
 
-def main():
+def main() -> int:
     if sys.argv[1:] == ["--selftest"]:
         return selftest()
-    found = differences(Path(sys.argv[1] if len(sys.argv) > 1 else "."))
+    root = Path(sys.argv[1] if len(sys.argv) > 1 else ".")
+    folders = {str(file.parent.relative_to(root)) for file in (root / "src").rglob("*.[ch]")}
+    found = differences((root / "docs/architecture.md").read_text(encoding="utf-8"), folders)
     for line in found:
         print(line)
     return 1 if found else 0

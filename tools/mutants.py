@@ -57,6 +57,8 @@ PARTS = {  # folders under src, the longest that fits counts: tests that are abo
     "lang/pnml": NETS,
     "lang/ltl": ["ltl", "words", "sizes", "cli-automaton", "ltl verdicts", "ltl syntax beside spin"],
 }
+PARTS.update(options=PARTS["cli"], driver=PARTS["cli"] + ["cli-claims", "cli-soundness"], library=["library"],
+             bench=["bench", "cli-bench"])
 FAILURE = re.compile(r"\[  FAILED  \]|FAIL(ED)?\b|\d+ passed, [1-9]\d* failed")
 NEVER = {"lint", "structure", "fuzz"}  # suites that look at text
 

@@ -4,7 +4,7 @@
  * What ends in .hoa is the name of a file in the Hanoi omega-automata format instead.
  */
 #include "cli/command.h"
-#include "cli/loaded.h"
+#include "driver/load/loader.h"
 
 #include "lang/ltl/format.h"
 #include "lang/ltl/hoa.h"

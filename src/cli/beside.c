@@ -1,12 +1,12 @@
 /* beside.c - the same: which claim it is, and a search for what it accepts. */
 #include "cli/beside.h"
 
-#include "cli/claim_names.h"
+#include "driver/load/claim_names.h"
 
 #include "search/engine.h"
 #include "search/frontier/frontier.h"
 #include "store/store.h"
-#include "ts/product.h"
+#include "ts/product/product.h"
 
 #include <string.h>
 

@@ -2,7 +2,7 @@
 #ifndef CAIRN_CLI_BESIDE_H
 #define CAIRN_CLI_BESIDE_H
 
-#include "cli/loaded.h"
+#include "driver/load/loader.h"
 
 #include "search/search.h"
 

@@ -8,8 +8,8 @@
  */
 #include "cli/combinations.h"
 
-#include "cli/methods.h"
-#include "cli/seams.h"
+#include "driver/methods/methods.h"
+#include "options/method_names.h"
 
 #include <string.h>
 

@@ -3,7 +3,7 @@
 #ifndef CAIRN_CLI_COMMAND_H
 #define CAIRN_CLI_COMMAND_H
 
-#include "cli/options.h"
+#include "options/options.h"
 
 int command_check(const struct options *);
 /* For a command line of `check` that has a mistake: writes the JSON object that it asks

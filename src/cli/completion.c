@@ -5,7 +5,7 @@
  */
 #include "cli/command.h"
 #include "cli/help.h"
-#include "cli/seams.h"
+#include "options/method_names.h"
 
 #include <string.h>
 

@@ -7,8 +7,8 @@
 #include "cli/beside.h"
 #include "cli/command.h"
 #include "cli/expand.h"
-#include "cli/loaded.h"
-#include "cli/target.h"
+#include "driver/load/loader.h"
+#include "driver/output/target.h"
 
 #include "base/clock.h"
 #include "report/graph.h"
@@ -17,7 +17,7 @@
 #include "report/outfile.h"
 #include "store/store.h"
 #include "ts/hash.h"
-#include "ts/product.h"
+#include "ts/product/product.h"
 
 #include <errno.h>
 #include <string.h>

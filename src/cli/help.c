@@ -4,7 +4,7 @@
  * take; a manual page in troff. All of it is printed from options.def.
  */
 #include "cli/help.h"
-#include "cli/seams.h"
+#include "options/method_names.h"
 
 #include "base/terminal.h"
 

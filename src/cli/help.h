@@ -3,7 +3,7 @@
 #ifndef CAIRN_CLI_HELP_H
 #define CAIRN_CLI_HELP_H
 
-#include "cli/options.h"
+#include "options/options.h"
 
 /* `all`: with rare options, and the names of methods. */
 void options_help(enum command, bool all, FILE *);

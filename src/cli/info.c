@@ -4,10 +4,10 @@
  * the checked model. The text and the JSON object show the same facts.
  */
 #include "cli/command.h"
-#include "cli/loaded.h"
 #include "cli/set_names.h"
 #include "cli/undone.h"
 #include "cli/written.h"
+#include "driver/load/loader.h"
 
 #include "report/json.h"
 #include "report/steps.h"

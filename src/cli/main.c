@@ -46,7 +46,7 @@ static int run_command(const struct options *o) {
   case COMMAND_##id:                                                                           \
     return command_##name(o);
 #define OPTION(...)
-#include "cli/options.def"
+#include "options/options.def"
 #undef COMMAND
 #undef OPTION
   case COMMAND_NONE:

@@ -4,7 +4,7 @@
  * options_man() uses is known here.
  */
 #include "cli/help.h"
-#include "cli/options.h"
+#include "options/options.h"
 
 #include "base/terminal.h"
 

@@ -7,10 +7,10 @@
  */
 #include "cli/several.h"
 
-#include "cli/driver.h"
-#include "cli/fail.h"
-#include "cli/loaded.h"
-#include "cli/target.h"
+#include "driver/driver.h"
+#include "driver/load/loader.h"
+#include "driver/output/target.h"
+#include "options/errors.h"
 
 #include "base/clock.h"
 #include "base/source.h"

@@ -2,7 +2,7 @@
 #ifndef CAIRN_CLI_SEVERAL_H
 #define CAIRN_CLI_SEVERAL_H
 
-#include "cli/options.h"
+#include "options/options.h"
 
 #include "base/arena.h"
 

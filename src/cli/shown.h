@@ -2,7 +2,7 @@
 #ifndef CAIRN_CLI_SHOWN_H
 #define CAIRN_CLI_SHOWN_H
 
-#include "cli/loaded.h"
+#include "driver/load/loader.h"
 
 #include "report/outcome.h"
 

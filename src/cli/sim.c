@@ -6,7 +6,7 @@
 
 #include "base/array.h"
 #include "base/bits.h"
-#include "ts/product.h"
+#include "ts/product/product.h"
 
 #include <sys/random.h>
 #include <time.h>

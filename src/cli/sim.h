@@ -3,7 +3,7 @@
 #define CAIRN_CLI_SIM_H
 
 #include "cli/expand.h"
-#include "cli/loaded.h"
+#include "driver/load/loader.h"
 
 #include "report/steps.h"
 #include "report/why.h"

@@ -6,13 +6,13 @@
  */
 #include "cli/command.h"
 #include "cli/expand.h"
-#include "cli/loaded.h"
-#include "cli/old_trail.h"
 #include "cli/shown.h"
+#include "driver/load/loader.h"
+#include "driver/load/old_trail.h"
 
 #include "base/clock.h"
 #include "report/trailfile.h"
-#include "ts/product.h"
+#include "ts/product/product.h"
 
 #include <string.h>
 

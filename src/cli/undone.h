@@ -2,9 +2,9 @@
 #ifndef CAIRN_CLI_UNDONE_H
 #define CAIRN_CLI_UNDONE_H
 
-#include "cli/loaded.h"
+#include "driver/load/loader.h"
 
-#include "ir/undo.h"
+#include "ir/backward/predecessors.h"
 
 #include "report/json.h"
 

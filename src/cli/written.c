@@ -1,7 +1,7 @@
 /* written.c - a file that an option names, written whole. */
 #include "cli/written.h"
 
-#include "cli/target.h"
+#include "driver/output/target.h"
 
 #include <errno.h>
 #include <string.h>

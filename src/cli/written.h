@@ -2,7 +2,7 @@
 #ifndef CAIRN_CLI_WRITTEN_H
 #define CAIRN_CLI_WRITTEN_H
 
-#include "cli/loaded.h"
+#include "driver/load/loader.h"
 
 #include "report/outfile.h"
 

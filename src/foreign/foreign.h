@@ -13,7 +13,7 @@
 #include "foreign/asks.h"
 #include "foreign/program.h"
 #include "ts/claim.h"
-#include "ts/explain.h"
+#include "ts/describe/explain.h"
 #include "ts/ts.h"
 
 struct foreign {

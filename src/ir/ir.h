@@ -405,9 +405,9 @@ void ir_exclude(struct ir_model *);
 void ir_include(struct ir_model *);
 
 /* The first half of it for a model with instances: which templates may sit in which
- * slot (live.c); offsets are filled in by ir_layout(). */
+ * slot (process_slots.c); offsets are filled in by ir_layout(). */
 void ir_live(struct ir_model *);
-/* The slots, variables and components of a model with instances (frame.c). False: too
+/* The slots, variables and components of a model with instances (frames.c). False: too
  * many. */
 struct ir_frames {
   struct ts_variable *variable;
@@ -476,8 +476,8 @@ const uint32_t *ir_edges_first(struct arena *, const struct ir_process *);
  * writes the whole array), the bound on events of one state. */
 void ir_access(const struct ir_model *, const struct ir_actions *, struct ts_shape *);
 
-/* Adds to the notes of the shape what explains its states (ts/explain.h); the model and its
- * actions must outlive it. */
+/* Adds to the notes of the shape what explains its states (ts/describe/explain.h); the model
+ * and its actions must outlive it. */
 void ir_explain(const struct ir_model *, const struct ir_actions *, struct ts_shape *);
 
 /* The statement of an edge on one line. */
@@ -487,25 +487,5 @@ const char *ir_edge_text(struct arena *, const struct ir_model *, const struct i
  * order reduction. Nothing where every step depends on every other one: in a synchronous
  * system, with priorities, and where it is looked at who moved last. */
 void ir_control(const struct ir_model *, const struct ir_actions *, struct ts_shape *);
-
-/* ---- fewer states ---------------------------------------------------------------- */
-
-/* Before ir_layout(): takes back what reductions have made of the model, so that it can be laid
- * out anew. */
-void ir_unreduce(struct ir_model *);
-
-/* Dead variables, after ir_layout() and ir_merge(), and before ir_actions(): gives effects to
- * the edges that set to zero what is not read any more before it is written (dead.c), and
- * counts them. */
-void ir_clear_dead(struct ir_model *, const struct ts_shape *);
-/* What it would take for granted, added to the facts of the shape, once there are actions. */
-void ir_dead_facts(struct ir_model *, struct ts_shape *);
-
-/* Statement merging, after ir_layout() and ir_actions(): gives the flag IR_KEEPS to the edges
- * after which there is a step that can as well be done at once (merge.c), and counts them. True
- * if there are any; then the actions are to be listed again. */
-bool ir_merge(struct ir_model *, const struct ir_actions *, const struct ts_shape *);
-/* What it would take for granted, added to the facts of the shape. */
-void ir_merge_facts(struct ir_model *, const struct ir_actions *, struct ts_shape *);
 
 #endif

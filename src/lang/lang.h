@@ -4,9 +4,9 @@
  * language is: write the folder, add one line to the list in languages.c.
  *
  * There are two kinds. Languages of IR read a text into a checked model (parse, read); layout,
- * code and info are then the same for all (cli/loaded.c). Others make their models ready to run
- * (open): a ts, with a shape that says what there is to print, and, where that is not enough,
- * words of its own (ts_notes.words).
+ * code and info are then the same for all (driver/load/loader.c). Others make their models
+ * ready to run (open): a ts, with a shape that says what there is to print, and, where that is
+ * not enough, words of its own (ts_notes.words).
  */
 #ifndef CAIRN_LANG_LANG_H
 #define CAIRN_LANG_LANG_H
@@ -51,7 +51,7 @@ struct language_question {
 };
 
 /* Which of the options a language has a use for; others are refused, or a warning says that
- * they have no effect (cli/loaded.c). */
+ * they have no effect (driver/load/loader.c). */
 enum language_heeds {
   LANGUAGE_DEFINES = 1,
   LANGUAGE_CHANNELS = 2,    /* sends_may_lose, end_needs_empty */

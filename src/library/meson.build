@@ -1,6 +1,14 @@
-# libcairn.so and libcairn.a: all parts of the program but its main(), and nothing can be seen of them but what
+library_lib = static_library('library', files(
+  'errors.c', 'library.c', 'results.c', 'steps.c',
+), include_directories: include, c_args: version_flag, dependencies: external)
+if not has_library
+  subdir_done()
+endif
+
+# libcairn.so and libcairn.a: the driver and the layers below it, and nothing can be seen of them but what
 # include/cairn/cairn.h promises. ABI: as in that header and in cairn.map.
 abi = '1'
+parts = [library_lib] + driver_parts
 # The archive of libtcc is made for programs: see libtcc.c.
 tcc_path = run_command(cc.cmd_array(), '-print-file-name=libtcc.a', check: true).stdout().strip()
 if tcc_path.startswith('/')

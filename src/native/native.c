@@ -10,7 +10,8 @@
 #include "native/pieces.h"
 
 #include "base/clock.h"
-#include "ir/undo.h"
+#include "ir/backward/predecessors.h"
+#include "ir/opt/opt.h"
 #include "ts/unmatched.h"
 
 struct native {

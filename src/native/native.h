@@ -25,7 +25,8 @@ struct native_options {
   uint32_t places;        /* for processes; 0: as the model seems to need */
   struct undo *undo;      /* how it goes backward, to be compiled too; NULL: not. Set by
                            * native_open() */
-  bool fold_all; /* for tests: locations share code (emit/fold.c) however few there are */
+  bool fold_all; /* for tests: locations share code (native/emit/common/shared_cases.c) however
+                    few there are */
 };
 
 struct native_figures {

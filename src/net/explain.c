@@ -1,11 +1,11 @@
-/* explain.c - what the transitions of a net lack in a marking: for ts/explain.h.
+/* explain.c - what the transitions of a net lack in a marking: for ts/describe/explain.h.
  *
  * A net has thousands of transitions, and most of them lack nearly everything. Those that lack
  * the fewest places are listed, which is where one looks for the reason.
  */
 #include "net/explain.h"
 
-#include "ts/explain.h"
+#include "ts/describe/explain.h"
 
 #include <stdlib.h>
 

@@ -11,7 +11,7 @@
 #include "base/utf8.h"
 #include "report/steps.h"
 #include "report/value.h"
-#include "ts/wording.h"
+#include "ts/describe/wording.h"
 
 #include <string.h>
 

@@ -4,7 +4,7 @@
 #include "report/inside.h"
 #include "report/steps.h"
 #include "report/value.h"
-#include "ts/wording.h"
+#include "ts/describe/wording.h"
 
 #include <string.h>
 

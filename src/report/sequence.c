@@ -10,7 +10,7 @@
 
 #include "report/sequence_pen.h"
 #include "report/steps.h"
-#include "ts/wording.h"
+#include "ts/describe/wording.h"
 
 #include <string.h>
 

@@ -6,7 +6,7 @@
 #include "report/number.h"
 #include "report/style.h"
 #include "report/value.h"
-#include "ts/wording.h"
+#include "ts/describe/wording.h"
 
 #include <string.h>
 

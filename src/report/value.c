@@ -1,7 +1,7 @@
 /* value.c - what a state says, in terms of the model. */
 #include "report/value.h"
 
-#include "ts/wording.h"
+#include "ts/describe/wording.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -9,7 +9,7 @@
 #include "report/steps.h"
 
 #include "search/search.h"
-#include "ts/explain.h"
+#include "ts/describe/explain.h"
 
 struct why {
   bool is_stuck;             /* a deadlock or invalid end state: */

@@ -1,1 +1,9 @@
-ts_lib = static_library('ts', files('ts.c', 'hash.c', 'pack.c', 'patch.c', 'assuming.c', 'before.c', 'check.c', 'check_back.c', 'check_inside.c', 'check_reads.c', 'claim_parts.c', 'control.c', 'diamond.c', 'explain.c', 'facts.c', 'forward.c', 'independence.c', 'list.c', 'observed.c', 'product.c', 'product_closing.c', 'product_control.c', 'product_shape.c', 'product_ways.c', 'sets.c', 'unmatched.c', 'unpack.c', 'wording.c', 'words.c'), include_directories: include, dependencies: external)
+ts_lib = static_library('ts', files(
+  'assuming.c', 'before.c', 'control.c', 'forward.c', 'hash.c', 'independence.c', 'list.c', 'observed.c',
+  'pack.c', 'patch.c', 'sets.c', 'ts.c', 'unmatched.c', 'unpack.c', 'words.c',
+  'check/diamond.c', 'check/merge_dead.c', 'check/predecessors.c', 'check/read_sets.c', 'check/self_check.c',
+  'check/shared.c',
+  'describe/explain.c', 'describe/wording.c',
+  'product/claim_sccs.c', 'product/claim_steps.c', 'product/control.c', 'product/cycle_proviso.c',
+  'product/product.c', 'product/shape.c',
+), include_directories: include, dependencies: external)

@@ -198,7 +198,7 @@ struct ts_words {
 /* What only models of some languages have to tell, for reports. */
 struct ts_notes {
   const struct ts_words *words;     /* or NULL */
-  const struct ts_explain *explain; /* ts/explain.h, or NULL */
+  const struct ts_explain *explain; /* ts/describe/explain.h, or NULL */
   const char *const *unasked;       /* names of claims that were not taken from the text */
   uint32_t n_unasked;
   uint32_t
@@ -248,7 +248,7 @@ struct ts_shape {
   const struct claim *claim;      /* what the model says of its infinite runs; see ts/claim.h */
   uint32_t n_marks;               /* of a product: for ts_code.marks, at most 64 */
   const struct claim *product_of; /* the claim that runs in it; NULL: this is no product */
-  const struct claim_part *claim_part; /* of that, by its state: ts/claim_parts.h */
+  const struct claim_part *claim_part; /* of that, by its state: ts/product/claim_sccs.h */
   /* What an action's guard and effect may look at and change. An item below n_slots is that
    * slot, any other one all slots of a group: groups are shared, so that sets stay short where
    * arrays are long or processes many. Group g is group[group_start[g]] to
@@ -260,7 +260,7 @@ struct ts_shape {
   uint32_t n_groups;
   const uint32_t *group_start;
   const struct ts_range *group;
-  const struct ts_facts *facts;     /* ts/facts.h, the same */
+  const struct ts_facts *facts;     /* ts/check/merge_dead.h, the same */
   const struct ts_control *control; /* ts/control.h, where it was asked for; NULL: not known */
 };
 

@@ -1,6 +1,6 @@
 /* fuzz_options.c - any bytes as a command line, words parted by newlines: parsed,
  * or one sentence that a terminal can show. */
-#include "cli/options.h"
+#include "options/options.h"
 
 #include <stdlib.h>
 #include <string.h>

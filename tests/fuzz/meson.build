@@ -5,7 +5,7 @@ fuzz_targets = [ # [name, libraries (topmost first), further files]
   ['dve', [lang_lib, base_lib], 'fuzz_model.c'],
   ['promela', [lang_lib, base_lib], 'fuzz_model.c'],
   ['pnml', [lang_lib, net_lib, ir_lib, ts_lib, base_lib], 'fuzz_model.c'],
-  ['options', [cli_lib, base_lib]],
+  ['options', [options_lib, base_lib]],
   ['trail', [report_lib, search_lib, ts_lib, base_lib]],
   ['diag', [base_lib]],
   ['ltl', [lang_lib, base_lib], 'fuzz_model.c'],

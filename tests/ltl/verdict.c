@@ -12,9 +12,9 @@
 #include "lang/lang.h"
 #include "lang/ltl/components.h"
 #include "native/native.h"
-#include "ts/check.h"
+#include "ts/check/self_check.h"
 #include "ts/list.h"
-#include "ts/product.h"
+#include "ts/product/product.h"
 
 #include <stdlib.h>
 #include <string.h>

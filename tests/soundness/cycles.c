@@ -19,7 +19,7 @@
 #include "search/rules.h"
 #include "search/search.h"
 #include "ts/list.h"
-#include "ts/product.h"
+#include "ts/product/product.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -21,7 +21,7 @@
 #include "search/reduce/reduce.h"
 #include "search/rules.h"
 #include "search/search.h"
-#include "ts/product.h"
+#include "ts/product/product.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -2,9 +2,9 @@
 # Without cmocka the program can still be built, but not tested: that fails, and says so.
 cmocka = dependency('cmocka', required: false)
 unit_tests = [
-  ['options', [cli_lib, base_lib]],
-  ['bench', [cli_lib, report_lib, base_lib]],
-  ['library', parts],
+  ['options', [options_lib, base_lib]],
+  ['bench', [bench_lib, report_lib, base_lib]],
+  ['library', [library_lib] + driver_parts],
   ['report', [report_lib, search_lib, store_lib, ts_lib, base_lib]],
   ['ir', [ir_lib, ts_lib, base_lib], ['ir_random.c', 'ir_slow.c']],
   ['values', [ir_lib, ts_lib, base_lib]],

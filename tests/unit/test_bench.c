@@ -1,6 +1,6 @@
 /* test_bench.c - the parts of `cairn bench`: JSON read back, tables, formulas, results. */
-#include "cli/bench/formula.h"
-#include "cli/bench/results.h"
+#include "bench/formula.h"
+#include "bench/results.h"
 #include "report/json_read.h"
 #include "report/table.h"
 

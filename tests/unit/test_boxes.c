@@ -1,5 +1,5 @@
 /* test_boxes.c - sizes of boxes together against each state on its own. */
-#include "ir/boxes.h"
+#include "ir/backward/boxes.h"
 
 #include "base/bits.h"
 

@@ -12,7 +12,7 @@
  */
 #include "lang/lang.h"
 #include "native/native.h"
-#include "ts/check.h"
+#include "ts/check/self_check.h"
 #include "ts/list.h"
 
 #include <dirent.h>

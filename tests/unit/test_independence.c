@@ -1,7 +1,7 @@
 /* test_independence.c - the relation, and what tests it and other facts, on a machine of two
  * counters. */
-#include "ts/diamond.h"
-#include "ts/facts.h"
+#include "ts/check/diamond.h"
+#include "ts/check/merge_dead.h"
 #include "ts/independence.h"
 #include "ts/sets.h"
 

@@ -1,5 +1,5 @@
 /* test_options.c - the option table makes sense, and parsing keeps to it. */
-#include "cli/options.h"
+#include "options/options.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

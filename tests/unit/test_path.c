@@ -1,7 +1,7 @@
 /* test_path.c - the states on a stack, and their streaks, beside a list of them that is gone
  * through. */
-#include "search/reduce/onward.h"
-#include "search/reduce/streak.h"
+#include "search/reduce/proviso/queue_proviso.h"
+#include "search/reduce/proviso/stack_proviso.h"
 
 #include "base/bits.h"
 

@@ -1,6 +1,6 @@
 /* test_recall.c - a choice is known again where all is the same that it depends on, and nowhere
  * else. */
-#include "search/reduce/recall.h"
+#include "search/reduce/por/choice_cache.h"
 
 #include "base/machine.h"
 

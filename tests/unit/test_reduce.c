@@ -7,13 +7,13 @@
  */
 #include "search/frontier/frontier.h"
 #include "search/frontier/origins.h"
+#include "search/reduce/por/cost_model.h"
 #include "search/reduce/reduce.h"
-#include "search/reduce/worth.h"
 #include "search/rules.h"
 #include "search/search.h"
 
 #include "base/bits.h"
-#include "ts/diamond.h"
+#include "ts/check/diamond.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -7,7 +7,7 @@
  */
 #include "ir/ir.h"
 #include "native/native.h"
-#include "ts/check.h"
+#include "ts/check/self_check.h"
 #include "ts/list.h"
 
 #include <setjmp.h>

@@ -1,5 +1,5 @@
 /* test_seen.c - guards as comparisons say what their terms say. */
-#include "search/reduce/seen.h"
+#include "search/reduce/por/guard_cache.h"
 
 #include "base/bits.h"
 

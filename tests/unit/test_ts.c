@@ -4,7 +4,7 @@
  * one way at a time: each lie must be found by a short random walk, and the
  * honest model must pass.
  */
-#include "ts/check.h"
+#include "ts/check/self_check.h"
 #include "ts/list.h"
 #include "ts/ts.h"
 

@@ -1,5 +1,5 @@
 /* test_values.c - sets of values against each value on its own. */
-#include "ir/values.h"
+#include "ir/values/value_set.h"
 
 #include "base/bits.h"
 

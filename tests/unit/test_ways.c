@@ -5,9 +5,9 @@
  * ways of one step are worked out by plain recursion. Batches of every size, single events and
  * left-out actions must give the same, and the self-check must find no wrong fact.
  */
-#include "ts/check.h"
+#include "ts/check/self_check.h"
 #include "ts/list.h"
-#include "ts/product.h"
+#include "ts/product/product.h"
 
 #include "base/bits.h"
 

@@ -11,7 +11,7 @@
 
 #include "native/native.h"
 
-#include "ir/undo_walk.h"
+#include "ir/backward/walk.h"
 
 #include <stdio.h>
 

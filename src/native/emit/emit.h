@@ -2,17 +2,17 @@
  *
  * native_emit() prints one C text per model. The files, from the whole to the
  * parts: emit.c (order of the text), sync.c (the common step of a synchronous
- * system), event.c (the events of a process), before.c, before_guard.c, before_index.c,
- * before_inverse.c, before_pairs.c, before_place.c, before_seats.c, before_operate.c (what is
- * before a state); for models with instances instances.c (order of their functions), door.c
- * (all events of a state), run.c (the steps of a template), step.c and cycle.c (one of them),
- * start.c (how a process is made), frame.c (who lives where), trace.c (the trace of the
- * model); effect.c (effects), operation.c (on channels by number), write.c (moves, assignments,
- * messages), special.c (expressions that only models with instances have), place.c
- * (channels by number), expr.c (expressions), check.c (temporaries, checks, cells), facts.c
- * (faults, notes and tables that the code mentions), embedded.c (text that is the same in all
- * models), text.c (lines, names). Each uses those after it only; where an expression has a
- * special one inside, it is reached by a pointer.
+ * system), event.c (the events of a process), predecessors.c, solve.c, array_writes.c,
+ * inverse.c, pairs.c, slots.c, instances.c, channel_ops.c (what is
+ * before a state); for models with instances instances.c (order of their functions),
+ * next_state.c (all events of a state), process.c (the steps of a template), step.c and
+ * atomic_loops.c (one of them), start.c (how a process is made), frames.c (who lives where),
+ * trace.c (the trace of the model); effect.c (effects), channel_ops.c (on channels by number),
+ * write.c (moves, assignments, messages), process_expr.c (expressions that only models with
+ * instances have), channels.c (channels by number), expr.c (expressions), checks.c
+ * (temporaries, checks, cells), tables.c (faults, notes and tables that the code mentions),
+ * runtime_text.c (text that is the same in all models), text.c (lines, names). Each uses those
+ * after it only; where an expression has a special one inside, it is reached by a pointer.
  *
  * An expression is printed in one pass over two texts: its C text grows in
  * `expr`, and what has to happen before it is evaluated (checks that can fail,
@@ -135,7 +135,7 @@ struct emit {
 extern const char emit_abi_text[], emit_common_text[], emit_plain_text[], emit_machine_text[],
     emit_rendezvous_text[];
 
-/* ---- embedded.c --------------------------------------------------------- */
+/* ---- runtime_text.c --------------------------------------------------------- */
 
 /* Of an embedded text what is used (enum emit_helper). */
 void emit_embedded(struct text *, const char *text, unsigned used);
@@ -162,7 +162,7 @@ void emit_count_name(struct text *, const struct ir_channel *);
 void emit_edge_comment(struct emit *, const char *role, const struct ir_process *,
                        const struct ir_edge *);
 
-/* ---- facts.c --------------------------------------------------------------- */
+/* ---- tables.c --------------------------------------------------------------- */
 
 uint32_t emit_fault(struct emit *, const void *key, enum emit_use, struct span,
                     const char *message);
@@ -170,7 +170,7 @@ uint32_t emit_truncation(struct emit *, const void *key, struct span);
 /* The number of a constant table; prints it when first asked. */
 uint32_t emit_table(struct emit *, const struct ir_variable *);
 
-/* ---- check.c ----------------------------------------------------------------- */
+/* ---- checks.c ----------------------------------------------------------------- */
 
 /* Moves the expression that begins at `from` into a temporary; it reads its name
  * from then on. */
@@ -230,7 +230,7 @@ void emit_fit(struct emit *, size_t from, struct ir_range, const struct ir_type 
               const void *key, struct span);
 void emit_assign(struct emit *, const struct emit_context *, const struct ir_effect *);
 
-/* ---- pieces.c -------------------------------------------------------------------- */
+/* ---- c_calls.c -------------------------------------------------------------------- */
 
 /* In a function that has `ts`: tells `run` where C text is called, if the model has any. */
 void emit_know_pieces(struct emit *, const char *run);
@@ -248,7 +248,7 @@ void emit_effect_list(struct emit *, const struct emit_context *, const struct i
 /* ---- models with instances ----------------------------------------------------------------
  */
 
-/* special.c */
+/* process_expr.c */
 uint32_t emit_special(struct emit *, const struct emit_context *, const struct ir_expr *);
 /* Where a channel is used: the check that no other process claims that use, if any may. */
 void emit_exclusive(struct emit *, const struct emit_context *, const struct ir_expr *channel);
@@ -256,7 +256,7 @@ void emit_exclusive(struct emit *, const struct emit_context *, const struct ir_
 void emit_foreign_frame(struct emit *, const struct emit_context *, const struct ir_expr *,
                         bool is_target, char name[24]);
 
-/* place.c */
+/* channels.c */
 struct emit_place {                 /* a channel at hand */
   const struct ir_channel *channel; /* or one that is laid out alike */
   char at[24];                      /* its offset */
@@ -292,7 +292,7 @@ const char *emit_place_count(char *out, size_t size, const struct emit_place *,
 bool emit_is_match(const struct ir_expr *);
 uint32_t emit_used_values(const struct ir_operation *, const struct ir_channel *);
 
-/* operation.c */
+/* channel_ops.c */
 void emit_do(struct emit *, const struct emit_context *, const struct ir_operation *,
              const struct emit_place *, const char *at);
 /* A handshake: the sent values into run->value; what is dead where the sender goes; their
@@ -319,7 +319,7 @@ void emit_observe(struct emit *, const struct emit_context *, bool sends, const 
 void emit_observe_message(struct emit *, const struct emit_context *, bool sends,
                           const char *number, const char *const *value, uint32_t n);
 
-/* run.c */
+/* process.c */
 void emit_steps(struct emit *, const struct ir_process *);
 
 /* start.c: the functions that make a process of a template, and that of the first
@@ -327,7 +327,7 @@ void emit_steps(struct emit *, const struct ir_process *);
 void emit_starts(struct emit *);
 void emit_first(struct emit *);
 
-/* frame.c: tables that say who lives where, and, once all else is printed, the
+/* frames.c: tables that say who lives where, and, once all else is printed, the
  * functions that look into them. */
 void emit_frames(struct emit *);
 void emit_frame_functions(struct emit *);
@@ -338,17 +338,17 @@ void emit_flags(struct emit *, const char *name,
                 void (*mark)(const struct ir_process *, bool *flag));
 void emit_machine_head(struct emit *, struct text *);
 
-/* door.c */
+/* next_state.c */
 void emit_door(struct emit *);
 void emit_door_needed(struct emit *);
 
 /* mentions.c */
 bool emit_in_model(const struct ir_model *, enum ir_expr_kind);
 
-/* before.c: the function that counts what is before a state, for as many actions as it can;
- * says in `compiled` which. */
+/* predecessors.c: the function that counts what is before a state, for as many actions as it
+ * can; says in `compiled` which. */
 void emit_before(struct emit *, struct undo *);
-/* before_seats.c: the same of models with instances. */
+/* instances.c: the same of models with instances. */
 void emit_before_seats(struct emit *, struct undo *);
 
 /* ---- event.c, sync.c --------------------------------------------------------- */

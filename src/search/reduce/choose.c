@@ -7,7 +7,7 @@
  *   - depth-first, one that is not on the stack, for it is done before this state is, or one
  *     that is there with a state fired in full on it or after it, for the stack leads there;
  *   - otherwise one that is not expanded yet, for it will be expanded later: it is not in the
- *     store, or is known to be open there; or one that is known to lead on (onward.h).
+ *     store, or is known to be open there; or one that is known to lead on (queue_proviso.h).
  * Why that is enough, also where states are forgotten, is said in docs/methods/por.md.
  * Deadlocks are found without it, so a model that can have no other error does without.
  */

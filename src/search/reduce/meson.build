@@ -1,7 +1,8 @@
-fs = import('fs')
-foreach line : fs.read('kinds.def').split('\n')
-  if line.startswith('REDUCTION(')
-    search_sources += files(line.split('(')[1].split(')')[0] + '.c')
-  endif
-endforeach
-search_sources += files('accord.c', 'alone.c', 'alter.c', 'apply.c', 'reducer.c', 'choose.c', 'conflict.c', 'fold.c', 'needs.c', 'on_stack.c', 'onward.c', 'streak.c', 'present.c', 'recall.c', 'reduce.c', 'related.c', 'seen.c', 'stubborn.c', 'worth.c')
+search_sources += files(
+  'apply.c', 'choose.c', 'reduce.c', 'reducer.c',
+  'commute/edge_lean.c', 'commute/sleep.c', 'commute/tnf.c',
+  'por/accord.c', 'por/choice_cache.c', 'por/conflict.c', 'por/cost_model.c', 'por/dependencies.c',
+  'por/guard_cache.c', 'por/guard_effects.c', 'por/local_steps.c', 'por/location_sets.c', 'por/por.c',
+  'por/process_view.c', 'por/relations.c', 'por/stubborn.c',
+  'proviso/queue_proviso.c', 'proviso/stack_proviso.c',
+)

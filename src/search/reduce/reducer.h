@@ -2,10 +2,10 @@
 #ifndef CAIRN_SEARCH_REDUCE_REDUCER_H
 #define CAIRN_SEARCH_REDUCE_REDUCER_H
 
-#include "search/reduce/onward.h"
+#include "search/reduce/por/cost_model.h"
+#include "search/reduce/proviso/queue_proviso.h"
+#include "search/reduce/proviso/stack_proviso.h"
 #include "search/reduce/reduce.h"
-#include "search/reduce/streak.h"
-#include "search/reduce/worth.h"
 
 /* How a state was fired with a reduction that chooses. */
 enum choose_how {

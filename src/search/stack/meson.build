@@ -1,1 +1,1 @@
-search_sources += files('pile.c', 'stack.c')
+search_sources += files('on_stack.c', 'pile.c', 'stack.c')

@@ -303,7 +303,7 @@ static struct ir_expr *accepted(struct promela_lower *l) {
   return lower_new(l, IR_ACCEPTED, (struct span){l->model->source, 0, 0});
 }
 
-/* The last two faults of a claim with variables: see ts/product_ways.c. */
+/* The last two faults of a claim with variables: see ts/product/claim_steps.c. */
 static void add_limits(struct claiming *c) {
   const struct ts_place place = ir_place(c->frame->proctype->span);
   *ARENA_PUSH(c->l->arena, &c->faults) = (struct ts_fault){

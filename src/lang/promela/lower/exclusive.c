@@ -3,7 +3,7 @@
  * A claim holds as long as its process lives, wherever it is written. Where channels are used
  * is noted as expressions are made (lower_use). As in Spin, nempty counts as a receive and
  * nfull as a send; len, empty, full and polls count as both. What is made of this:
- * ir/exclusive.c.
+ * ir/deps/exclusive.c.
  */
 #include "lang/promela/lower/lower.h"
 

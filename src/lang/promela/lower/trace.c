@@ -1,10 +1,10 @@
 /* trace.c - trace and notrace.
  *
  * A trace is an automaton over the messages of the channels that it names: its places are kept
- * in a global of its own, and sends and receives move it (native/emit/trace.c). As in Spin, a
- * receive in it compares constants and eval(…) only, a send constants, and a goto that is an
- * option by itself, or a label at the end, takes any message. A trace whose channels are not
- * known beforehand is named as unchecked.
+ * in a global of its own, and sends and receives move it (native/emit/common/trace.c). As in
+ * Spin, a receive in it compares constants and eval(…) only, a send constants, and a goto that
+ * is an option by itself, or a label at the end, takes any message. A trace whose channels are
+ * not known beforehand is named as unchecked.
  */
 #include "lang/lang.h"
 #include "lang/promela/lower/lower.h"

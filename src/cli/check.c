@@ -1,0 +1,58 @@
+/* check.c - `cairn check`: one run, and what is printed and written of it.
+ *
+ * Every path out of here says what the outcome is: as text, as JSON if asked, and as the exit
+ * status.
+ */
+#include "cli/command.h"
+#include "cli/several.h"
+#include "driver/driver.h"
+#include "driver/output/target.h"
+#include "options/errors.h"
+
+#include "base/clock.h"
+#include "base/source.h"
+#include "report/outfile.h"
+
+#include <unistd.h>
+
+void command_check_refused(const struct options *o) {
+  const char *path = o->value[OPTION_JSON].text;
+  struct outfile out;
+  /* What the model would have read is not known: --force does not count. */
+  const struct target target = {OPTION_JSON, path, &outfile_json, false};
+  char why[TARGET_SENTENCE];
+  bool overwrites =
+      path != NULL && o->operand[0] != NULL && source_same_file(path, o->operand[0]);
+  if (path == NULL || *path == '\0' || overwrites || target_refused(&target, NULL, why) ||
+      !outfile_open(&out, path))
+    return;
+  struct driver *d = driver_run(&(struct driver_request){.options = o});
+  if (d == NULL) {
+    outfile_abandon(&out);
+    return;
+  }
+  driver_print_json(d, out.file);
+  driver_close(d);
+  if (out.file != stdout)
+    outfile_commit(&out);
+}
+
+int command_check(const struct options *o) {
+  if (several_asked(o))
+    return several_check(o);
+  const struct driver_request request = {.options = o,
+                                         .host.terminal = isatty(STDERR_FILENO) ? stderr : NULL,
+                                         .writes_trail = true};
+  clock_watch_signals();
+  struct driver *d = driver_run(&request);
+  if (d == NULL)
+    return fail_with(3, "out of memory");
+  if (!options_to_stdout(o, OPTION_JSON))
+    driver_print(d, stdout);
+  int status = outcome_status(driver_result(d)->outcome);
+  if (!driver_write_json(d) && status == 0)
+    status = 3;
+  driver_print_resume(d);
+  driver_close(d);
+  return status;
+}

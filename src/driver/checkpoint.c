@@ -1,0 +1,230 @@
+/* checkpoint.c - the options --checkpoint FILE[,SECONDS] and --resume FILE. See checkpoint.h.
+ *
+ * The options on which a search depends are kept as a text: see settings.h.
+ */
+#include "driver/checkpoint.h"
+
+#include "options/settings.h"
+
+#include "base/bits.h"
+#include "base/clock.h"
+#include "base/source.h"
+#include "base/staged.h"
+#include "base/terminal.h"
+#include "report/outfile.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+enum { OLDEST = 14, FORMAT = 15, EVERY = 600 /* seconds */, MOST_TEXT = 1 << 24 };
+
+/* Of the whole text: a file may hold only its beginning. */
+static uint64_t text_hash(const char *text) {
+  uint64_t hash = strlen(text);
+  for (; *text != '\0'; text++) {
+    hash ^= (uint8_t)*text;
+    hash = bits_next_random(&hash);
+  }
+  return hash;
+}
+
+/* ---- the file ------------------------------------------------------------------------- */
+
+static void put_head(const struct checkpoint *c, struct sink *sink) {
+  size_t n = strnlen(c->options, MOST_TEXT);
+  sink_section(sink, "checkpoint");
+  sink_put_number(sink, c->shape->places);
+  sink_put(sink, &c->stage, sizeof c->stage);
+  sink_put_number(sink, n);
+  sink_put(sink, c->options, n);
+  sink_put_number(sink, text_hash(c->options));
+  sink_put_number(sink, c->shape->model_hash);
+  sink_put_number(sink, ts_stride(c->shape));
+  sink_put_number(sink, c->shape->n_actions);
+  for (uint32_t i = 0; i < 2; i++)
+    if (c->note[i] != NULL)
+      sink_put_number(sink, *c->note[i]);
+}
+
+const char *checkpoint_mismatch(const struct checkpoint *c, struct arena *arena,
+                                const char *detail) {
+  return arena_printf(arena, "%s was written with other options: %.200s%s (%s)", c->resume,
+                      *c->options == '\0' ? "none" : c->options,
+                      strlen(c->options) > 200 ? "..." : "", detail);
+}
+
+/* The part that can be read before the model. */
+static const char *take_head(struct checkpoint *c, struct loaded *l, uint32_t format) {
+  struct sink *sink = c->sink;
+  sink_section(sink, "checkpoint");
+  l->places = (uint32_t)sink_take_count(sink, UINT32_MAX);
+  c->stage = (struct checkpoint_stage){.merges = true, .merging = TS_MERGE_LEGACY};
+  if (format > OLDEST)
+    sink_take(sink, &c->stage, sizeof c->stage);
+  const uint64_t n = sink_take_count(sink, MOST_TEXT);
+  char *found = arena_alloc(l->arena, n + 1);
+  sink_take(sink, found, n);
+  found[n] = '\0';
+  const uint64_t hash = sink_take_number(sink);
+  if (!sink_is_fine(sink))
+    return sink_why(sink);
+  if (hash == text_hash(c->options))
+    return NULL;
+  c->options = found;
+  if (hash != text_hash(found))
+    return checkpoint_mismatch(c, l->arena,
+                               "it holds only a part of them, so repeat them exactly");
+  const struct options *saved = settings_merge(c->typed, found, true, l->arena);
+  c->asked = settings_merge(c->typed, found, false, l->arena);
+  const char *problem = saved->problem[0] != '\0' ? saved->problem : c->asked->problem;
+  if (*problem != '\0')
+    return checkpoint_mismatch(c, l->arena, problem);
+  c->options = settings_text(saved, l->arena);
+  l->o = saved;
+  loaded_read_how(l, saved);
+  return NULL;
+}
+
+/* A failure is reported when it begins, changes or ends. */
+static void report_failure(struct checkpoint *c, const char *why) {
+  FILE *out = c->typed->messages;
+  if (strcmp(c->failure, why) == 0)
+    return;
+  snprintf(c->failure, sizeof c->failure, "%s", why);
+  if (terminal_is(out))
+    fputc('\n', out); /* ends the progress line */
+  if (*why == '\0')
+    fprintf(out, "note: the checkpoint %s is being written again\n", c->write);
+  else
+    fprintf(out, "warning: a checkpoint was not written: %s\n", why);
+  fflush(out);
+}
+
+/* Called between two expansions, when it is time. That a file cannot be written is no reason to
+ * end the search. */
+static bool write_file(void *context, struct search *search) {
+  struct checkpoint *c = context;
+  double began = clock_now();
+  if (sink_create(c->sink, c->write, FORMAT)) {
+    put_head(c, c->sink);
+    search_save(search, c->sink);
+  }
+  if (sink_commit(c->sink)) {
+    c->written++;
+    c->bytes = sink_bytes(c->sink);
+  }
+  report_failure(c, sink_why(c->sink));
+  c->seconds += clock_now() - began;
+  return true;
+}
+
+/* A hard link leaves the file in place until this search has a checkpoint of its own. */
+const char *checkpoint_keep_old(const struct checkpoint *c, struct arena *arena) {
+  struct stat info;
+  if (c->write == NULL || stat(c->write, &info) != 0 || info.st_size == 0 ||
+      outfile_holds_other(c->write, &outfile_checkpoint) ||
+      (c->resume != NULL && source_same_file(c->write, c->resume)))
+    return NULL;
+  char *path = staged_resolve(c->write), name[PATH_MAX + 16];
+  bool kept = false;
+  for (uint32_t i = 1; path != NULL && !kept; i++) {
+    snprintf(name, sizeof name, "%s.%u", path, i);
+    if (lstat(name, &info) == 0)
+      kept = S_ISREG(info.st_mode) && source_same_file(path, name);
+    else if (link(path, name) == 0 || (errno != EEXIST && rename(path, name) == 0))
+      kept = true;
+    else
+      break;
+  }
+  const int why = errno;
+  free(path);
+  if (!kept)
+    return arena_printf(arena,
+                        "%s holds a checkpoint that cannot be kept under another name (%s): "
+                        "add --resume to continue from it, or name another file",
+                        c->write, strerror(why));
+  fprintf(
+      c->typed->messages,
+      "warning: %s holds the checkpoint of an earlier search; it is kept as %s, which --resume "
+      "can continue\n",
+      c->write, name);
+  return NULL;
+}
+
+/* ---- the options ---------------------------------------------------------------------- */
+
+/* Cuts ",SECONDS" off the name of the file. */
+static const char *cut_seconds(char *text, double *seconds) {
+  char *comma = strrchr(text, ','), *end = NULL;
+  double found = comma == NULL ? 0 : strtod(comma + 1, &end);
+  if (comma == NULL || end == comma + 1 || *end != '\0')
+    return NULL; /* a name with a comma */
+  *comma = '\0';
+  *seconds = found;
+  return found > 0 && found <= 1e9 ? NULL
+                                   : "--checkpoint takes a number of seconds from 0.000001 to "
+                                     "1000000000 after the comma";
+}
+
+static const char *open_write(struct checkpoint *c, const char *given, struct arena *arena,
+                              struct search_checkpoint_options *options) {
+  char *text = arena_text(arena, given, strlen(given));
+  if (text == NULL)
+    return "too little memory for --checkpoint";
+  options->seconds = EVERY;
+  const char *why = cut_seconds(text, &options->seconds);
+  if (why != NULL || *text == '\0')
+    return why != NULL ? why : "--checkpoint needs the name of a file";
+  c->write = text;
+  options->write = write_file;
+  options->context = c;
+  /* A file that cannot be written should not be found out after hours. */
+  bool fine = sink_create(c->sink, c->write, FORMAT);
+  sink_drop(c->sink);
+  return fine ? NULL : sink_why(c->sink);
+}
+
+const char *checkpoint_open(struct checkpoint *c, const struct options *o, struct loaded *l,
+                            struct search_checkpoint_options *options) {
+  const char *write = o->value[OPTION_CHECKPOINT].text, *why = NULL;
+  c->resume = o->value[OPTION_RESUME].text;
+  if (write == NULL && c->resume == NULL)
+    return NULL;
+  c->typed = o;
+  c->options = settings_text(o, l->arena);
+  c->sink = sink_open(l->budget);
+  if (c->sink == NULL)
+    return "too little memory for --checkpoint";
+  if (write != NULL)
+    why = open_write(c, write, l->arena, options);
+  if (why != NULL || c->resume == NULL)
+    return why;
+  options->resume = c->sink;
+  uint32_t format = FORMAT;
+  return sink_read(c->sink, c->resume, OLDEST, &format) ? take_head(c, l, format)
+                                                        : sink_why(c->sink);
+}
+
+const char *checkpoint_begin(struct checkpoint *c, const struct ts_shape *shape) {
+  c->shape = shape;
+  if (c->resume == NULL || c->is_resumed)
+    return NULL;
+  c->is_resumed = true;
+  sink_same(c->sink, shape->model_hash, "was written for another model");
+  sink_same(c->sink, ts_stride(shape), "was written for another layout of the model");
+  sink_same(c->sink, shape->n_actions, "was written for another layout of the model");
+  for (uint32_t i = 0; i < 2; i++)
+    if (c->note[i] != NULL)
+      *c->note[i] = sink_take_number(c->sink);
+  return sink_is_fine(c->sink) ? NULL : sink_why(c->sink);
+}
+
+void checkpoint_close(struct checkpoint *c) {
+  sink_close(c->sink);
+  c->sink = NULL;
+}

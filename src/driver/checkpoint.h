@@ -1,0 +1,51 @@
+/* checkpoint.h - the files of --checkpoint and --resume: when they are written, and to which
+ * search they belong.
+ *
+ * Before what the search writes of itself (search_save()) a file has what must be the same
+ * when it goes on: the model, its layout, and the options on which the search depends; and
+ * numbers of the caller's that go with it.
+ */
+#ifndef CAIRN_DRIVER_CHECKPOINT_H
+#define CAIRN_DRIVER_CHECKPOINT_H
+
+#include "driver/load/loader.h"
+
+#include "base/sink.h"
+#include "search/search.h"
+
+/* How far the command had come when the saved search began. Not in format 14. */
+struct checkpoint_stage {
+  uint64_t merges, merging; /* whether statements are still merged; enum ts_merging */
+  uint64_t claim_states, claim_events; /* of a claim that was verified before; 0: none was */
+};
+
+struct checkpoint {
+  struct checkpoint_stage stage;
+  const char *write, *resume;  /* paths, or NULL */
+  bool is_resumed;             /* later searches of the command start afresh */
+  const char *options;         /* as a text */
+  const struct options *typed; /* the command line */
+  const struct options *asked; /* the same, completed from the file; NULL: nothing to compare */
+  const struct ts_shape *shape;
+  uint64_t *note[2]; /* numbers of the caller's, or NULL */
+  struct sink *sink;
+  uint64_t written, bytes; /* files, each over the one before; of the last one */
+  double seconds;          /* that writing took */
+  char failure[600];       /* why the last one was not written; "": it was */
+};
+
+/* Reads both options, and the head of the file to resume: loaded->places becomes what it was,
+ * and loaded->o gets the settings of the file. Texts are in the arena. Returns what is wrong, a
+ * sentence, or NULL. */
+const char *checkpoint_open(struct checkpoint *, const struct options *, struct loaded *,
+                            struct search_checkpoint_options *);
+/* The sentence that the file was written with other options, followed by the detail. */
+const char *checkpoint_mismatch(const struct checkpoint *, struct arena *, const char *detail);
+/* Keeps the checkpoint of another search, which this one would replace, under a second name and
+ * says so. Returns what is wrong, or NULL. */
+const char *checkpoint_keep_old(const struct checkpoint *, struct arena *);
+/* The model is known: may the search go on with it? As above. Notes are read. */
+const char *checkpoint_begin(struct checkpoint *, const struct ts_shape *);
+void checkpoint_close(struct checkpoint *);
+
+#endif

@@ -1,0 +1,46 @@
+/* driver.h - one verification: a request goes in, a result for each property comes out.
+ *
+ * The command line and the library are both clients of this interface, so they cannot differ.
+ * The driver writes messages to options->messages, and leaves signals, standard streams and the
+ * exit status to its client. */
+#ifndef CAIRN_DRIVER_DRIVER_H
+#define CAIRN_DRIVER_DRIVER_H
+
+#include "options/options.h"
+
+#include "report/outcome.h"
+#include "report/progress.h"
+
+struct driver_request {
+  const struct options
+      *options; /* outlive the driver; with a problem, the request is rejected */
+  struct progress_host host;
+  bool writes_trail; /* also if the options name no file for it */
+};
+
+struct driver_result {
+  const struct outcome_claim
+      *property; /* in the order of the searches; none if one could not run */
+  uint32_t n_properties;
+  const struct outcome *outcome; /* the overall verdict, and the search that decides it */
+  const char *trail_command;     /* replays outcome->trail_file */
+};
+
+struct driver;
+
+/* Loads the model, chooses the methods, searches and judges. Every failure is a result, except
+ * that NULL is returned if the driver itself cannot be allocated. */
+struct driver *driver_run(const struct driver_request *);
+/* Valid until driver_close(). */
+const struct driver_result *driver_result(const struct driver *);
+/* The verdict, the counterexample and the statistics; nothing if the request was rejected. */
+void driver_print(struct driver *, FILE *);
+void driver_print_json(struct driver *, FILE *);
+/* Writes the JSON if the options ask for it. False after a message. */
+bool driver_write_json(struct driver *);
+/* After an interrupt or the time limit: says which command resumes from the checkpoint. */
+void driver_print_resume(const struct driver *);
+/* NULL is allowed. */
+void driver_close(struct driver *);
+
+#endif

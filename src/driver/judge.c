@@ -1,0 +1,103 @@
+/* judge.c - what a finished search says about its task. See judge.h. */
+#include "driver/judge.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* True if a finished search has met something that its merging does not preserve. A failing
+ * step hides the state before it, which matters only if the search goes on after errors. */
+static bool merging_may_have_lost(const struct loaded *l, const struct search_options *search,
+                                  const struct search_result *r) {
+  const struct ir_model *model = l->model;
+  if (model == NULL || model->n_merged == 0 || r->limit != SEARCH_NO_LIMIT ||
+      (r->error.kind != SEARCH_NO_ERROR && !search->keep_going))
+    return false;
+  if (r->has_failed_event)
+    return true;
+  return l->merging == TS_MERGE_LEGACY &&
+         (memchr(r->endless, 1, r->n_statements) != NULL ||
+          (search->fairness != SEARCH_UNFAIR && model->merges_unfairly));
+}
+
+bool judge_merging(struct loaded *l, const struct search_options *search,
+                   const struct search_result *r) {
+  if (!merging_may_have_lost(l, search, r))
+    return false;
+  if (!l->o->value[OPTION_QUIET].given)
+    fprintf(l->o->messages, "note: searching again without statement merging: %s\n",
+            r->has_failed_event
+                ? "a failing step may have hidden the state before it"
+                : "the version that wrote the checkpoint merged too much in this model");
+  l->reductions &= ~(unsigned)IR_MERGE;
+  return true;
+}
+
+/* A run that stays in an atomic sequence is no path of the product. The claim sees nothing new
+ * on it, so only one that needs infinite runs, or counts steps, could be violated there. */
+const char *judge_endless(const struct loaded *l, const struct outcome *outcome) {
+  const struct claim *claim = outcome->shape->product_of;
+  const struct search_result *r = outcome->result;
+  if (claim == NULL || (claim->stutters && !claim->has_cycles) || r->verdict != SEARCH_VERIFIED)
+    return NULL;
+  for (uint32_t i = 0; i < r->n_statements; i++) {
+    const struct ts_place *place = &ts_notes(l->ts->shape)->statement[i].place;
+    if (r->endless[i])
+      return arena_printf(l->arena,
+                          "a run can stay in an atomic sequence forever (%s:%u), and %s was "
+                          "not checked on such runs: bound the loop or move it out of 'atomic'",
+                          place->file != NULL ? place->file : l->path, place->line,
+                          claim->what);
+  }
+  return NULL;
+}
+
+/* Whether the error is one of the system, with or without the claim beside it. The faults and
+ * the property of a claim come after those of the system. */
+static bool is_of_system(const struct ts_shape *system, const struct search_error *error) {
+  switch (error->kind) {
+  case SEARCH_NO_ERROR:
+  case SEARCH_ACCEPTANCE:
+  case SEARCH_NONPROGRESS:
+    return false;
+  case SEARCH_ASSERTION:
+  case SEARCH_CLAIM:
+    return error->index < (error->in_last_event ? system->n_faults : system->n_properties);
+  default:
+    return true;
+  }
+}
+
+/* Searches for claims look at assertions and ends too. Where one of these is the error, nothing
+ * is known of the claim. */
+struct outcome_claim judge_task(const struct loaded *l, const struct plan_task *task,
+                                const struct outcome *outcome) {
+  const struct search_result *r = outcome->result;
+  const struct claim *claim = task->claim == TS_NONE ? NULL : &l->ts->shape->claim[task->claim];
+  char *text = NULL;
+  size_t size = 0;
+  const bool undecided = claim != NULL && is_of_system(l->ts->shape, &r->error);
+  FILE *out = open_memstream(&text, &size);
+  if (out != NULL) {
+    outcome_print_sentence(outcome, out);
+    fclose(out);
+  }
+  const struct outcome_claim answer = {
+      .name = claim == NULL ? NULL : claim->name,
+      .what = claim == NULL ? "properties of states" : claim->what,
+      .sentence = text == NULL ? "" : arena_text(l->arena, text, strlen(text)),
+      .verdict = undecided ? OUTCOME_INCONCLUSIVE : outcome->verdict,
+      .is_undecided = undecided,
+      .covers = task->covers,
+      .is_implied = task->is_implied,
+      .deadlocks = r->figures.deadlocks,
+      .guarantee = r->guarantee,
+      .error = r->error.kind,
+      .has_trail = r->error.trail.initial != TS_NONE,
+      .length = r->error.trail.n_events,
+      .n_cycle = r->error.trail.n_cycle,
+      .stored = r->figures.stored,
+      .events = r->figures.events,
+      .seconds = r->figures.seconds};
+  free(text);
+  return answer;
+}

@@ -1,0 +1,35 @@
+/* old_trail.c - the model hash of trail formats 1 and 2.
+ *
+ * These formats hash a Promela model without the files that it includes, and format 1 without
+ * --spin. The computation is part of the formats, so it shares no code with the current hash.
+ */
+#include "driver/load/old_trail.h"
+
+#include <string.h>
+#include <xxhash.h>
+
+static bool matches(const struct trailfile *trail, const struct loaded *l, const char *claim) {
+  const struct language_options *o = &l->how;
+  const uint8_t flags[3] = {o->sends_may_lose, o->end_needs_empty, o->as_spin};
+  uint64_t hash = XXH3_64bits(l->source->text, l->source->length);
+  for (uint32_t i = 0; i < o->n_defines; i++)
+    hash = XXH3_64bits_withSeed(o->define[i], strlen(o->define[i]) + 1, hash);
+  if (claim != NULL)
+    hash = XXH3_64bits_withSeed(claim, strlen(claim), hash);
+  hash = XXH3_64bits_withSeed(flags, trail->format == 1 && !o->as_spin ? 2 : 3, hash);
+  for (uint32_t i = 0; i < trail->n_invariants; i++)
+    hash = XXH3_64bits_withSeed(trail->invariant[i], strlen(trail->invariant[i]), hash);
+  return hash == trail->model_hash;
+}
+
+bool old_trail_matches(const struct trailfile *trail, const struct loaded *l) {
+  if (trail->format > 2 || !(l->language->heeds & LANGUAGE_SPIN))
+    return false;
+  if (l->how.n_claims > 0)
+    return matches(trail, l, l->how.claim[0]);
+  /* Format 1 hashes the value of --claim without recording it. */
+  for (uint32_t i = 0; i < l->model->claims.n; i++)
+    if (matches(trail, l, l->model->claims.at[i].name))
+      return true;
+  return matches(trail, l, NULL) || matches(trail, l, "none");
+}

@@ -1,0 +1,86 @@
+/* pilot.c - a search that observes, and one that assumes and tests. See pilot.h. */
+#include "driver/methods/pilot.h"
+
+#include "search/forget/first.h"
+#include "ts/assuming.h"
+
+void pilot_close(struct pilot *p) {
+  observed_close(p->observed);
+  p->observed = NULL;
+}
+
+static bool observe(void *visitor, const struct search_visited *visited) {
+  struct pilot *p = visitor;
+  observed_add(p->observed, visited->state, visited->length);
+  p->stage = PILOT_ASSUMED;
+  return true;
+}
+
+struct confirming {
+  struct pilot *pilot;
+  const struct search_options *asked; /* whose visitor sees the states, too */
+};
+
+static bool confirm(void *visitor, const struct search_visited *visited) {
+  const struct confirming *c = visitor;
+  if (!observed_add(c->pilot->observed, visited->state, visited->length))
+    return c->asked->visit == NULL || c->asked->visit(c->asked->visitor, visited);
+  c->pilot->stage = PILOT_REFUTED;
+  return false;
+}
+
+static void run_pilot(struct pilot *p, const struct ts *ts,
+                      const struct search_options *options, struct budget *budget,
+                      struct search_result *result) {
+  struct search_options first = first_options(options);
+  p->stage = PILOT_REFUTED; /* until there is a state */
+  p->observed = observed_open(ts->shape, budget);
+  if (p->observed == NULL) {
+    *result = (struct search_result){.budget = budget};
+    return;
+  }
+  first.visit = observe;
+  first.visitor = p;
+  if (p->states > 0 && (first.limit.states == 0 || p->states < first.limit.states))
+    first.limit.states = p->states;
+  search_run_once(ts, &first, budget, result);
+  p->cost = (struct search_first){.is_whole = first_is_whole(&first, result),
+                                  .visited = result->figures.visited,
+                                  .events = result->figures.events,
+                                  .bytes = observed_bytes(p->observed),
+                                  .seconds = result->figures.seconds};
+}
+
+/* Without memory for the wrapper nothing is assumed, which only keeps more states. */
+static void run_assuming(struct pilot *p, const struct ts *ts,
+                         const struct search_options *asked, struct budget *budget,
+                         struct search_result *result) {
+  struct ts *wrapped = p->wraps ? assuming_open(ts, p->observed, budget) : NULL;
+  struct confirming confirming = {p, asked};
+  struct search_options options = *asked;
+  options.visit = confirm;
+  options.visitor = &confirming;
+  search_run(wrapped != NULL ? wrapped : ts, &options, budget, result);
+  assuming_close(wrapped);
+}
+
+bool pilot_search(struct pilot *p, const struct ts *ts, const struct search_options *options,
+                  struct budget *budget, struct search_result *result) {
+  const enum pilot_stage stage = p->stage;
+  if (stage == PILOT_DUE)
+    run_pilot(p, ts, options, budget, result);
+  else if (stage == PILOT_ASSUMED)
+    run_assuming(p, ts, options, budget, result);
+  else
+    search_run(ts, options, budget, result);
+  if (result->limit == SEARCH_PLACES && stage != PILOT_NONE)
+    p->stage = PILOT_DUE; /* there will be other slots */
+  if (p->stage != PILOT_ASSUMED)
+    pilot_close(p);
+  if (stage != PILOT_NONE) {
+    result->figures.first = p->cost;
+    result->figures.first.is_used = result->figures.first.is_pilot = true;
+    result->figures.first.has_held = p->stage == PILOT_ASSUMED;
+  }
+  return p->stage == stage && result->limit != SEARCH_PLACES;
+}

@@ -1,0 +1,157 @@
+/* outputs.c - the files that a verification writes. See outputs.h. */
+#include "driver/output/outputs.h"
+
+#include "driver/output/target.h"
+
+#include "base/source.h"
+#include "report/outfile.h"
+
+#include <errno.h>
+#include <string.h>
+#include <sys/stat.h>
+
+/* A file that cannot be written should not be found out after hours. */
+bool outputs_probe_json(const struct options *o, struct outcome *outcome) {
+  const char *path = o->value[OPTION_JSON].text;
+  struct outfile probe;
+  if (path == NULL || strcmp(path, "-") == 0)
+    return true;
+  const struct target target = {OPTION_JSON, path, &outfile_json, o->value[OPTION_FORCE].given};
+  char why[TARGET_SENTENCE];
+  if (target_refused(&target, NULL, why)) {
+    fprintf(o->messages, "error: %s\n", why);
+    return false;
+  }
+  if (!outfile_open(&probe, path)) {
+    outcome->reason = "the JSON file cannot be written";
+    fprintf(o->messages, "error: --json %s: %s\n", path, strerror(errno));
+    return false;
+  }
+  outfile_abandon(&probe);
+  return true;
+}
+
+/* Of two targets, or a target and the file that the search goes on from. A checkpoint may go
+ * over the one before. */
+static bool clashes(const struct target *target, uint32_t n, const char *resume, char *why) {
+  for (uint32_t i = 0; i < n; i++) {
+    const char *path = target[i].path, *name = options_entry(target[i].option)->name;
+    if (path == NULL || strcmp(path, "-") == 0)
+      continue;
+    if (resume != NULL && target[i].option != OPTION_CHECKPOINT &&
+        source_same_file(path, resume)) {
+      snprintf(why, TARGET_SENTENCE, "--%s and --resume name the same file", name);
+      return true;
+    }
+    for (uint32_t k = i + 1; k < n; k++)
+      if (target[k].path != NULL && source_same_file(path, target[k].path)) {
+        snprintf(why, TARGET_SENTENCE, "--%s and --%s name the same file", name,
+                 options_entry(target[k].option)->name);
+        return true;
+      }
+  }
+  return false;
+}
+
+/* What the model read is known now: no file of it is written, nor any other of the user's.
+ * Where he did not say where a counterexample goes, that is a warning when there is one. */
+const char *outputs_refusal(const struct loaded *l, const char *checkpoint) {
+  const struct options *o = l->o;
+  const struct target target[] = {
+      {OPTION_JSON, o->value[OPTION_JSON].text, &outfile_json, o->value[OPTION_FORCE].given},
+      {OPTION_TRAIL, o->value[OPTION_TRAIL].text, &outfile_trail, o->value[OPTION_FORCE].given},
+      {OPTION_CHECKPOINT, checkpoint, &outfile_checkpoint, o->value[OPTION_FORCE].given}};
+  char why[TARGET_SENTENCE];
+  bool refused = clashes(target, 3, o->value[OPTION_RESUME].text, why);
+  for (uint32_t i = 0; i < 3 && !refused; i++)
+    refused = target[i].path != NULL && target_refused(&target[i], l->arena, why);
+  return refused ? arena_text(l->arena, why, strlen(why)) : NULL;
+}
+
+/* Whether the trail may be written; if not, that is said. */
+static bool may_write_trail(const struct loaded *l, const struct rerun *rerun) {
+  const struct options *o = l->o;
+  const struct target target = {o->value[OPTION_TRAIL].given ? OPTION_TRAIL : OPTIONS,
+                                rerun->trail_path, &outfile_trail,
+                                o->value[OPTION_FORCE].given};
+  const char *json = o->value[OPTION_JSON].text;
+  char why[TARGET_SENTENCE];
+  bool refused = target_refused(&target, l->arena, why);
+  if (!refused && json != NULL && source_same_file(json, rerun->trail_path)) {
+    snprintf(why, sizeof why, "%.400s is for the JSON: name another file with --trail",
+             rerun->trail_path);
+    refused = true;
+  }
+  if (refused)
+    fprintf(o->messages, "warning: the counterexample is not written: %s\n", why);
+  return !refused;
+}
+
+/* Whether what was written can be read again: not from /dev/null, or a pipe. */
+static bool is_kept(const char *path) {
+  struct stat info;
+  return stat(path, &info) == 0 && S_ISREG(info.st_mode);
+}
+
+/* A trail that cannot be written leaves the verdict as it is. */
+void outputs_write_trail(const struct plan *plan, struct rerun *rerun,
+                         struct outcome *outcome) {
+  const struct loaded *l = plan->loaded;
+  const struct options *o = l->o;
+  struct trailfile trail = {
+      .model = outcome->shape->name,
+      .model_hash = l->ts->shape->model_hash,
+      .claim = outcome->shape->product_of == NULL ? NULL : outcome->shape->product_of->name,
+      .general = outcome->shape->product_of != NULL && outcome->shape->product_of->is_general,
+      .n_options = rerun->n_trail_options,
+      .option = rerun->trail_option,
+      .n_invariants = plan->n_invariants,
+      .invariant = plan->invariant,
+      .places = outcome->shape->places,
+      .merges = (l->reductions & IR_MERGE) != 0,
+      .is_revised = l->model != NULL && l->model->is_revised,
+      .merging = l->merging,
+      .error = outcome->result->error};
+  struct outfile out;
+  rerun_choose(rerun, &trail);
+  if (!may_write_trail(l, rerun))
+    return;
+  bool fine = outfile_open(&out, rerun->trail_path);
+  if (fine) {
+    trailfile_write(out.file, &trail);
+    fine = outfile_commit(&out);
+  }
+  if (fine && is_kept(rerun->trail_path))
+    outcome->trail_file = rerun->trail_path;
+  else if (!fine)
+    fprintf(o->messages, "warning: the counterexample cannot be written to %s: %s\n",
+            rerun->trail_path, strerror(errno));
+}
+
+/* True unless the file could not be written, which is then said. */
+bool outputs_write_json(const struct loaded *l, const struct outcome *outcome) {
+  const struct options *o = l->o;
+  const char *path = o->value[OPTION_JSON].text;
+  struct outfile out;
+  if (path == NULL)
+    return true;
+  /* A model with mistakes may not have been read to its end: --force does not count then. */
+  const struct target target = {OPTION_JSON, path, &outfile_json,
+                                o->value[OPTION_FORCE].given &&
+                                    outcome->verdict != OUTCOME_REJECTED};
+  char why[TARGET_SENTENCE];
+  if (target_refused(&target, l->arena, why)) {
+    if (outcome->reason == NULL || strstr(outcome->reason, "--json") == NULL) /* not said yet */
+      fprintf(o->messages, "error: %s\n", why);
+    return false;
+  }
+  bool fine = outfile_open(&out, path);
+  if (fine) {
+    outcome_write_json(outcome, out.file);
+    /* Standard output is flushed and looked at by main(). */
+    fine = out.file == stdout || outfile_commit(&out);
+  }
+  if (!fine)
+    fprintf(o->messages, "error: --json %s: %s\n", path, strerror(errno));
+  return fine;
+}

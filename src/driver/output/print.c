@@ -1,0 +1,154 @@
+/* print.c - the text report of a verification. */
+#include "driver/output/print.h"
+
+#include "base/source.h"
+#include "report/steps.h"
+#include "report/why.h"
+#include "ts/memory.h"
+
+/* Longer counterexamples are cut in the middle; `cairn trail` shows all of them. */
+#define CHECK_STEPS_HEAD 50u
+#define CHECK_STEPS_TAIL 100u
+/* After so many seconds the answer is looked for where the cursor is. */
+#define CHECK_LONG       1.0
+
+static void print_counterexample(const struct loaded *l, const struct outcome *outcome,
+                                 const struct rerun *rerun, FILE *out) {
+  const struct search_trail *trail = &outcome->result->error.trail;
+  struct steps steps;
+  if (!steps_open(&steps, outcome->replayed, out, l->budget)) {
+    fputs("warning: too little memory is left to show the counterexample\n", l->o->messages);
+    return;
+  }
+  steps.color = loaded_color(l->o, out);
+  if (trail->n_events > CHECK_STEPS_HEAD + CHECK_STEPS_TAIL) {
+    steps.skip_from = CHECK_STEPS_HEAD + 1;
+    steps.skip_to = trail->n_events - CHECK_STEPS_TAIL + 1;
+  }
+  fputc('\n', out);
+  steps.n_events = trail->n_events;
+  steps.n_cycle = trail->n_cycle;
+  search_replay(outcome->replayed, trail, l->budget, steps_replay, &steps);
+  if (outcome->why != NULL)
+    why_print(outcome->why, &steps);
+  if (outcome->trail_file != NULL)
+    rerun_print_trail(rerun, out);
+  steps_close(&steps, l->budget);
+}
+
+static void add_warning(const struct loaded *l, struct diag *diag, struct ts_place place,
+                        const char *text) {
+  const struct source *source = source_of_name(l->arena, place.file);
+  if (source == NULL || place.line > source->n_lines) {
+    diag_warning(diag, (struct span){0}, "%s:%u:%u: %s", place.file, place.line, place.column,
+                 text);
+    return;
+  }
+  uint32_t at = source->line[place.line - 1] + place.column - 1;
+  diag_warning(diag, (struct span){source, at, at + 1}, "%s", text);
+}
+
+/* Of the values that an assignment cut the first one that was met stands for all. */
+static void add_truncations(const struct loaded *l, const struct outcome *outcome,
+                            struct diag *diag) {
+  const struct ts_shape *shape = outcome->shape;
+  const struct ts_code *code = ts_code(l->ts);
+  if (outcome->result->truncated == NULL)
+    return;
+  if (code->initial_cuts != NULL)
+    code->initial_cuts(l->ts, outcome->result->truncated);
+  for (uint32_t i = 0; i < shape->n_truncations; i++) {
+    const uint64_t cut = outcome->result->truncated[i];
+    if (cut != 0)
+      add_warning(l, diag, shape->truncation[i],
+                  arena_printf(l->arena,
+                               "an assigned value was cut to the variable's range: %d, "
+                               "and maybe others",
+                               (int)(int32_t)cut));
+  }
+}
+
+/* Such a run has no stored successor, and nothing is wrong with that. */
+static void add_endless(const struct loaded *l, const struct outcome *outcome,
+                        struct diag *diag) {
+  const struct ts_shape *shape = outcome->shape;
+  for (uint32_t i = 0; outcome->result->endless != NULL && i < ts_notes(shape)->n_statements;
+       i++)
+    if (outcome->result->endless[i] != 0 && ts_notes(shape)->statement[i].place.file != NULL)
+      add_warning(l, diag, ts_notes(shape)->statement[i].place,
+                  "an atomic sequence may never end here, and lets no other process move");
+}
+
+static void add_untracked(const struct loaded *l, struct diag *diag) {
+  const struct ts_memory *memory = l->ts->memory;
+  if (!ts_memory_has_changed(l->ts))
+    return;
+  const char *name =
+      memory->variable == NULL ? "" : arena_printf(l->arena, " ('%s')", memory->variable);
+  const char *text =
+      arena_printf(l->arena,
+                   "C memory outside the state changes during the search%s; if a later step "
+                   "depends on it, errors may be missed: add it to the state with c_track",
+                   name);
+  if (memory->place.file != NULL)
+    add_warning(l, diag, memory->place, text);
+  else
+    diag_warning(diag, (struct span){0}, "%s", text);
+}
+
+/* What the search noted at places of the model. */
+void print_warnings(const struct loaded *l, const struct outcome *outcome) {
+  jmp_buf spent;
+  if (setjmp(spent) == 0) {
+    arena_guard(l->arena, &spent);
+    struct diag *diag = diag_open(l->arena);
+    add_truncations(l, outcome, diag);
+    add_endless(l, outcome, diag);
+    add_untracked(l, diag);
+    if (l->how.unrevised && l->model != NULL && l->model->is_revised)
+      diag_warning(diag, (struct span){0},
+                   "the search was resumed under the rules of the version that began it, which "
+                   "have been corrected for this model (docs/compatibility.md): check it "
+                   "afresh to apply them");
+    loaded_say(l, diag);
+  } else {
+    fputs("warning: no memory was left to show the warnings of this run\n", l->o->messages);
+  }
+  arena_guard(l->arena, NULL);
+}
+
+/* The answer. */
+static void print_verdict(const struct loaded *l, const struct outcome *outcome, FILE *out) {
+  if (outcome->n_answers > 0)
+    outcome_print_answers(outcome, out);
+  else
+    outcome_print_verdict(outcome, out, loaded_color(l->o, out));
+  if (outcome->n_claims > 1)
+    outcome_print_claims(outcome, out, loaded_color(l->o, out));
+}
+
+/* The answer comes first, and where much is printed after it, or the user has waited for it,
+ * once more as the last line. */
+void print_report(const struct loaded *l, const struct outcome *outcome,
+                  const struct rerun *rerun, FILE *out) {
+  const bool all = l->o->value[OPTION_STATS].given;
+  bool much = all;
+  print_verdict(l, outcome, out);
+  if (l->o->value[OPTION_QUIET].given || outcome->result == NULL)
+    return;
+  if (outcome->replayed != NULL) {
+    print_counterexample(l, outcome, rerun, out);
+    much = true;
+  } else if (outcome->verdict == OUTCOME_VIOLATED && l->o->value[OPTION_NO_PARENTS].given) {
+    fputs("(no counterexample: --no-parents)\n", out);
+  }
+  fputc('\n', out);
+  outcome_print_figures(outcome, all, out);
+  outcome_print_checked(outcome, out);
+  much |= outcome_print_unreached(outcome, out);
+  much |= outcome->result->figures.seconds >= CHECK_LONG;
+  if (much && outcome->n_answers == 0) {
+    fputc('\n', out);
+    outcome_print_verdict(outcome, out, loaded_color(l->o, out));
+  }
+}

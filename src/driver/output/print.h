@@ -1,0 +1,14 @@
+/* print.h - the text report of a verification. */
+#ifndef CAIRN_DRIVER_OUTPUT_PRINT_H
+#define CAIRN_DRIVER_OUTPUT_PRINT_H
+
+#include "driver/output/rerun.h"
+
+#include "report/outcome.h"
+
+/* What the search noted at places in the model, as messages. */
+void print_warnings(const struct loaded *, const struct outcome *);
+/* The verdict, the counterexample and the statistics. */
+void print_report(const struct loaded *, const struct outcome *, const struct rerun *, FILE *);
+
+#endif

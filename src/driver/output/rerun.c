@@ -1,0 +1,135 @@
+/* rerun.c - where a counterexample is kept, and the commands that show it again or resume.
+ *
+ * Without --trail the file is called after the model. Where a run of another model is there, or
+ * of this one with other options, a number is added to the name, so that none is lost unseen.
+ */
+#include "driver/output/rerun.h"
+#include "options/shell_quote.h"
+
+#include "report/trailfile.h"
+
+#include <limits.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define AGAIN_MOST 1000u /* names that are tried */
+
+/* "dir/bakery.3.dve" -> "bakery.3.trail", and from number 2 on "bakery.3-2.trail". */
+static const char *name_of(const struct rerun *r, uint32_t number) {
+  const char *path = strcmp(r->loaded->path, "-") == 0 ? "model" : r->loaded->path;
+  const char *slash = strrchr(path, '/');
+  const char *base = slash == NULL ? path : slash + 1;
+  const char *dot = strrchr(base, '.');
+  int length = dot == NULL || dot == base ? (int)strlen(base) : (int)(dot - base);
+  return number < 2 ? arena_printf(r->loaded->arena, "%.*s.trail", length, base)
+                    : arena_printf(r->loaded->arena, "%.*s-%u.trail", length, base, number);
+}
+
+/* Where the model is to come from once more: " < FILE" if standard input is a file. */
+static const char *input_again(const struct rerun *r) {
+  char path[PATH_MAX], folder[PATH_MAX];
+  struct stat info;
+  if (strcmp(r->loaded->path, "-") != 0 || fstat(STDIN_FILENO, &info) != 0 ||
+      !S_ISREG(info.st_mode))
+    return "";
+  const ssize_t n = readlink("/proc/self/fd/0", path, sizeof path - 1);
+  if (n <= 0)
+    return "";
+  path[n] = '\0';
+  const char *name = path;
+  if (getcwd(folder, sizeof folder) != NULL && strncmp(path, folder, strlen(folder)) == 0 &&
+      path[strlen(folder)] == '/')
+    name += strlen(folder) + 1;
+  return arena_printf(r->loaded->arena, " < %s", quoted_word(r->loaded->arena, name));
+}
+
+static const char *command_of(const struct rerun *r) {
+  struct arena *arena = r->loaded->arena;
+  const char *model = r->loaded->path, *trail = r->trail_path;
+  bool dashes = (model[0] == '-' && model[1] != '\0') || trail[0] == '-';
+  return arena_printf(arena, "%s trail %s%s%s %s%s", quoted_word(arena, r->loaded->o->program),
+                      r->loaded->how.allow_c ? "--allow-r " : "", dashes ? "-- " : "",
+                      quoted_word(arena, model), quoted_word(arena, trail), input_again(r));
+}
+
+/* The command line as it was typed, but resuming from this file. */
+static const char *resume_command(const struct rerun *r, const struct options *o,
+                                  const char *file) {
+  struct arena *arena = r->loaded->arena;
+  const char *words = "", *model = quoted_word(arena, r->loaded->path);
+  for (uint32_t i = 0; i < o->n_given; i++) {
+    const char *text = o->given[i].text;
+    if (o->given[i].option != OPTION_RESUME)
+      words =
+          arena_printf(arena, "%s--%s %s%s", words, options_entry(o->given[i].option)->name,
+                       text == NULL ? "" : quoted_word(arena, text), text == NULL ? "" : " ");
+  }
+  words = arena_printf(arena, "%s--resume %s", words, quoted_word(arena, file));
+  const bool dashes = r->loaded->path[0] == '-' && r->loaded->path[1] != '\0';
+  return arena_printf(arena, "%s check %s %s%s%s", quoted_word(arena, o->program),
+                      dashes ? words : model, dashes ? "-- " : "", dashes ? model : words,
+                      input_again(r));
+}
+
+void rerun_print_resume(const struct rerun *r, const struct checkpoint *p,
+                        enum search_limit limit) {
+  const char *command = p->written > 0 ? r->from_write : r->from_resume;
+  const bool stopped = limit == SEARCH_INTERRUPTED ||
+                       (limit == SEARCH_TIME && !r->loaded->o->value[OPTION_QUIET].given);
+  if (!stopped || p->typed == NULL)
+    return;
+  fflush(stdout);
+  if (command == NULL)
+    fputs("warning: the search stopped before a checkpoint was written\n",
+          r->loaded->o->messages);
+  else
+    fprintf(r->loaded->o->messages, "note: this command resumes the search%s:\n%s\n",
+            r->model_is_gone ? ", with the model on standard input" : "", command);
+}
+
+void rerun_prepare(struct rerun *r, const struct loaded *l, const struct checkpoint *p) {
+  const struct options *o = l->o;
+  r->loaded = l;
+  if (p->write != NULL)
+    r->from_write = resume_command(r, p->typed, p->write);
+  if (p->resume != NULL)
+    r->from_resume = resume_command(r, p->typed, p->resume);
+  r->trail_path =
+      r->loaded->o->value[OPTION_TRAIL].given ? o->value[OPTION_TRAIL].text : name_of(r, 1);
+  const char **option = ARENA_ARRAY(r->loaded->arena, o->n_given + 1, const char *);
+  r->n_trail_options = 0;
+  for (uint32_t i = 0; i < o->n_given; i++) {
+    const struct option_entry *e = options_entry(o->given[i].option);
+    const char *text = o->given[i].text;
+    if (e->commands & OPTIONS_MODEL)
+      option[r->n_trail_options++] =
+          text == NULL ? e->name : arena_printf(r->loaded->arena, "%s=%s", e->name, text);
+  }
+  r->trail_option = option;
+  r->trail_command = command_of(r);
+  r->model_is_gone = strcmp(r->loaded->path, "-") == 0 && *input_again(r) == '\0';
+}
+
+void rerun_choose(struct rerun *r, const struct trailfile *trail) {
+  jmp_buf spent;
+  if (r->loaded->o->value[OPTION_TRAIL].given || !trailfile_is_other(r->trail_path, trail))
+    return;
+  const char *volatile path = r->trail_path;
+  if (setjmp(spent) == 0) {
+    arena_guard(r->loaded->arena, &spent);
+    for (uint32_t i = 2; i < AGAIN_MOST && trailfile_is_other(r->trail_path, trail); i++)
+      r->trail_path = name_of(r, i);
+    r->trail_command = command_of(r);
+  } else {
+    r->trail_path = path;
+    fprintf(r->loaded->o->messages,
+            "warning: the counterexample of another model in %s is replaced\n", path);
+  }
+  arena_guard(r->loaded->arena, NULL);
+}
+
+void rerun_print_trail(const struct rerun *r, FILE *out) {
+  fprintf(out, "\nwritten to %s; this shows it again%s:\n%s\n", r->trail_path,
+          r->model_is_gone ? ", with the model on standard input" : "", r->trail_command);
+}

@@ -1,0 +1,26 @@
+/* rerun.h - the name of the trail file, and the commands that replay or resume a search. */
+#ifndef CAIRN_DRIVER_OUTPUT_RERUN_H
+#define CAIRN_DRIVER_OUTPUT_RERUN_H
+
+#include "driver/checkpoint.h"
+
+#include "report/trailfile.h"
+
+/* Prepared before the search, because there may be no memory afterwards. */
+struct rerun {
+  const struct loaded *loaded;
+  const char *trail_path, *trail_command;
+  const char *const *trail_option; /* "NAME=VALUE": those that change the model */
+  uint32_t n_trail_options;
+  const char *from_write, *from_resume; /* the commands that resume from these files, or NULL */
+  bool model_is_gone;                   /* it came from a pipe */
+};
+
+void rerun_prepare(struct rerun *, const struct loaded *, const struct checkpoint *);
+/* Picks another file name if the default one holds the trail of another model. */
+void rerun_choose(struct rerun *, const struct trailfile *);
+void rerun_print_trail(const struct rerun *, FILE *);
+/* After an interrupt or the time limit: says which command resumes from the checkpoint. */
+void rerun_print_resume(const struct rerun *, const struct checkpoint *, enum search_limit);
+
+#endif

@@ -1,0 +1,319 @@
+/* plan.c - which searches answer a request, and with which methods.
+ *
+ * Without --claim and --property a model is asked everything that it says of itself: the
+ * properties of its states, then each of its claims. Each is a task of its own, with a search
+ * of its own; the first error is the one that is shown.
+ *
+ * A claim stops following runs that cannot violate it, so its search may miss safety errors.
+ * With --ltl or --invariant a safety search is therefore implied.
+ */
+#include "driver/plan.h"
+#include "driver/load/claim_names.h"
+#include "driver/methods/reductions.h"
+
+#include "search/cycles/fairness.h"
+#include "search/engine.h"
+#include "search/frontier/frontier.h"
+
+#include <string.h>
+
+/* What --property asks of runs without end; 0: nothing in particular. */
+static uint64_t asked_of_runs(const struct options *o) {
+  return o->value[OPTION_PROPERTY].number & (OPTIONS_ACCEPTANCE | OPTIONS_PROGRESS);
+}
+
+/* A checkpoint holds one search, which is for the first automaton of a file. */
+static bool is_left_out(const struct options *o, const struct claim *claim) {
+  return claim->continues_file &&
+         (o->value[OPTION_CHECKPOINT].given || o->value[OPTION_RESUME].given);
+}
+
+/* Formulas of the command line need not be named; the others are all asked about, unless some
+ * are named or --property asks for less. */
+static bool is_chosen(const struct options *o, const struct claim *claim) {
+  const uint64_t runs = asked_of_runs(o);
+  const bool named = o->value[OPTION_CLAIM].given;
+  if (claim->kind == CLAIM_ACCEPTANCE)
+    return (runs & OPTIONS_ACCEPTANCE) != 0;
+  if (claim->kind == CLAIM_PROGRESS)
+    return (runs & OPTIONS_PROGRESS) != 0;
+  if (claim->is_asked)
+    return true;
+  if (named)
+    return claim_names_given(o, claim) && !is_left_out(o, claim);
+  return !o->value[OPTION_PROPERTY].given || (runs & OPTIONS_ACCEPTANCE) != 0;
+}
+
+/* True if the command asks for the safety search, by name or by default. */
+static bool asks_of_states(const struct plan *p, uint32_t n_claims) {
+  const struct options *o = p->o;
+  const uint64_t property = o->value[OPTION_PROPERTY].number;
+  const bool states = (property & ~(uint64_t)(OPTIONS_ACCEPTANCE | OPTIONS_PROGRESS)) != 0;
+  if (p->queries.n > 0)
+    return p->queries.n_open > 0 || n_claims == 0;
+  if (n_claims == 0 || states)
+    return true;
+  return !o->value[OPTION_PROPERTY].given && !o->value[OPTION_CLAIM].given &&
+         !o->value[OPTION_LTL].given;
+}
+
+/* Labels are Promela's; of others --property would be answered without having been asked. */
+static const char *nothing_to_ask(const struct plan *p, uint32_t n_claims) {
+  const uint64_t runs = asked_of_runs(p->o);
+  const struct ts_shape *shape = p->loaded->ts->shape;
+  bool progress = false;
+  for (uint32_t i = 0; i < shape->n_claims; i++)
+    progress |= shape->claim[i].kind == CLAIM_PROGRESS;
+  if ((runs & OPTIONS_PROGRESS) && !progress)
+    return "--property progress is about labels, which only Promela has: use --ltl";
+  if ((runs & OPTIONS_ACCEPTANCE) && n_claims == 0 && shape->n_unchecked == 0 &&
+      strcmp(p->loaded->language->name, "promela") != 0)
+    return "--property acceptance: the model has no property process and no accepting state: "
+           "use "
+           "--ltl";
+  return NULL;
+}
+
+/* ---- its methods -------------------------------------------------------------------------
+ */
+
+static const struct engine *engine_of(const struct plan *p, const struct claim *claim) {
+  const char *name = p->o->value[OPTION_CYCLES].text;
+  if (claim == NULL || !claim->has_cycles)
+    return NULL;
+  if (name == NULL || strcmp(name, "auto") == 0)
+    name =
+        p->search.fairness != SEARCH_UNFAIR ? "scc"
+        : p->o->value[OPTION_ORDER].given && (p->search.order.kind->traits & FRONTIER_NUMBERED)
+            ? "owcty"
+            : "ndfs";
+  return engine_by_name(name);
+}
+
+/* The claim as it runs: with several marks where the engine can use them, and fairness leaves
+ * room for them. */
+static const struct claim *form_of(const struct plan *p, const struct claim *claim) {
+  const struct engine *engine = engine_of(p, claim);
+  const bool fair = p->search.fairness != SEARCH_UNFAIR;
+  if (claim->general == NULL || engine == NULL || (engine->needs & ENGINE_ONE_MARK) ||
+      (fair && fair_processes(p->loaded->ts->shape) + claim->general->n_marks > FAIR_GOALS))
+    return claim;
+  struct claim *general = ARENA_NEW(p->loaded->arena, struct claim);
+  *general = claim_general(claim);
+  return general;
+}
+
+/* Each process is a goal of a fair cycle, beside the marks. */
+static const char *too_many(const struct plan *p, const struct claim *claim) {
+  const uint32_t n = fair_processes(p->loaded->ts->shape), most = FAIR_GOALS - claim->n_marks;
+  if (p->search.fairness == SEARCH_UNFAIR || !claim->has_cycles || n <= most)
+    return NULL;
+  return arena_printf(p->loaded->arena,
+                      "--fairness is for at most %u processes, and the model has %u: leave it "
+                      "out",
+                      most, n);
+}
+
+/* Where the user does not say, the order is one that the engine can use. */
+static void choose_order(struct plan *p, const struct engine *engine) {
+  if (p->o->value[OPTION_ORDER].given)
+    return;
+  p->search.order.kind = methods_order(engine);
+  p->order = p->search.order.kind->name;
+}
+
+/* Where the user leaves it open, what is sound for this task, and can bring something. */
+static void choose_reduction(struct plan *p) {
+  if (p->search.reduce.automatic && p->loaded->ts->shape->control == NULL)
+    p->search.reduce.kind = NULL;
+  else if (p->search.reduce.automatic)
+    reducing_choose_kind(&p->search, &p->methods.judged, p->methods.automatic);
+}
+
+static const struct claim *claim_of(const struct plan *p, const struct plan_task *task) {
+  return task->claim == TS_NONE ? NULL : &p->loaded->ts->shape->claim[task->claim];
+}
+
+static void choose_methods(struct plan *p, const struct plan_task *task) {
+  const struct claim *claim = claim_of(p, task);
+  unsigned *asked = &p->methods.judged.asked;
+  *asked &= ~(unsigned)(RULES_COUNTS | RULES_MERGED | RULES_FORWARD);
+  *asked |= p->loaded->reductions & IR_MERGE ? RULES_MERGED : 0u;
+  *asked |= claim != NULL && !claim->stutters ? RULES_COUNTS : 0u;
+  const bool backward = claim == NULL && ts_code(p->loaded->ts)->predecessors != NULL;
+  *asked |= backward ? 0u : RULES_FORWARD;
+  p->methods.judged.why_forward =
+      backward || claim != NULL ? NULL : loaded_why_forward(p->loaded);
+  p->search.engine = engine_of(p, claim);
+  choose_order(p, p->search.engine);
+  choose_reduction(p);
+}
+
+/* The sentence of a rule about the first task that breaks it. */
+static const char *sentence_of(struct plan *p, uint32_t rule) {
+  uint32_t i = 0;
+  do
+    choose_methods(p, &p->task[i]);
+  while (!rules[rule].broken(&p->methods.judged) && ++i < p->n_tasks);
+  char *sentence = arena_alloc(p->loaded->arena, METHODS_SENTENCE);
+  rules_print(&rules[rule], &p->methods.judged, sentence, METHODS_SENTENCE);
+  return sentence;
+}
+
+/* All tasks are judged before the first one is searched. */
+static const char *refusal(struct plan *p) {
+  uint64_t any = 0, all = UINT64_MAX;
+  for (uint32_t i = 0; i < p->n_tasks; i++) {
+    choose_methods(p, &p->task[i]);
+    const uint64_t broken = rules_all_broken(&p->methods.judged);
+    any |= broken;
+    all &= broken;
+  }
+  for (uint32_t i = 0; rules[i].name != NULL; i++)
+    if ((rules[i].is_idle ? all : any) >> i & 1)
+      return sentence_of(p, i);
+  for (uint32_t i = 0; i < p->n_tasks; i++) {
+    const struct claim *claim = claim_of(p, &p->task[i]);
+    const char *why = claim == NULL ? NULL : too_many(p, claim);
+    if (why != NULL)
+      return why;
+  }
+  return NULL;
+}
+
+/* Where the user asks for a choice that these claims do not let a search make. */
+static void warn_counted(const struct plan *p) {
+  for (uint32_t i = 0; i < p->n_tasks && p->loaded->names_choosing; i++) {
+    const struct claim *claim = claim_of(p, &p->task[i]);
+    if (claim != NULL && !claim->stutters && p->loaded->ts->shape->control != NULL)
+      fprintf(p->o->messages,
+              "warning: --reduce por leaves nothing out for %s: it may count steps\n",
+              claim->what);
+  }
+}
+
+/* True if the search, with the methods chosen for it, meets every safety error. Partial order
+ * reduction of a product preserves only what the claim accepts. */
+static bool covers(const struct plan *p, const struct claim *claim) {
+  return claim == NULL ||
+         (claim_follows_all(form_of(p, claim)) && p->search.reduce.kind == NULL);
+}
+
+/* True if the model has an assertion or a step that may fail. */
+static bool may_be_unsafe(const struct loaded *l) {
+  const struct ts_shape *shape = l->ts->shape;
+  for (uint32_t i = 0; i < shape->n_faults && loaded_net(l) == NULL; i++)
+    if (!shape->fault[i].is_limit && i + 1 != shape->no_place)
+      return true;
+  return shape->n_properties > 0;
+}
+
+/* True if the tasks so far, all for claims, need a safety search behind them. */
+static bool implies_safety(struct plan *p) {
+  if (p->loaded->checked != 0) /* these facts are tested on the system alone */
+    return true;
+  if (p->n_invariants == 0 && !(p->o->value[OPTION_LTL].given && may_be_unsafe(p->loaded)))
+    return false;
+  for (uint32_t i = 0; i < p->n_tasks && p->n_invariants == 0; i++) {
+    choose_methods(p, &p->task[i]);
+    if (covers(p, claim_of(p, &p->task[i])))
+      return false;
+  }
+  return true;
+}
+
+static const char *choose_tasks(struct plan *p) {
+  const struct ts_shape *shape = p->loaded->ts->shape;
+  struct plan_task *task =
+      ARENA_ARRAY(p->loaded->arena, shape->n_claims + 1u, struct plan_task);
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < shape->n_claims; i++)
+    n += is_chosen(p->o, &shape->claim[i]);
+  const bool states = asks_of_states(p, n);
+  p->task = task;
+  p->n_tasks = 0;
+  if (states)
+    task[p->n_tasks++] = (struct plan_task){.claim = TS_NONE};
+  for (uint32_t i = 0; i < shape->n_claims; i++)
+    if (is_chosen(p->o, &shape->claim[i]))
+      task[p->n_tasks++] = (struct plan_task){.claim = i};
+  if (p->n_tasks > 1)
+    p->methods.judged.asked |= RULES_SEVERAL;
+  if (n == 0 && shape->n_unchecked == 0)
+    p->methods.judged.asked |= RULES_STATES;
+  if (!states)
+    p->methods.judged.asked |= RULES_RUNS_ONLY;
+  const char *why = claim_names_unknown(p->loaded->arena, p->loaded->ts->shape, p->o);
+  if (why == NULL)
+    why = nothing_to_ask(p, n);
+  if (why == NULL && n == 0 && shape->n_unchecked == 0 &&
+      (asked_of_runs(p->o) & OPTIONS_ACCEPTANCE))
+    fputs("warning: --property acceptance has no effect: the model has no label accept and no "
+          "claim\n",
+          p->o->messages);
+  if (why == NULL)
+    why = refusal(p);
+  if (why == NULL)
+    warn_counted(p);
+  if (why == NULL && !states && implies_safety(p))
+    task[p->n_tasks++] = (struct plan_task){.claim = TS_NONE, .is_implied = true};
+  return why;
+}
+
+/* ---- falling back to safety ------------------------------------------------------------ */
+
+/* A command that is acceptable only with --property safety runs that way, with a warning,
+ * unless one of its options is about liveness. */
+static bool may_fall_back(const struct plan *p) {
+  static const enum option prevents[] = {OPTION_PROPERTY, OPTION_LTL,     OPTION_CYCLES,
+                                         OPTION_FAIRNESS, OPTION_QUERIES, OPTION_CHECKPOINT,
+                                         OPTION_RESUME};
+  for (uint32_t i = 0; i < sizeof prevents / sizeof *prevents; i++)
+    if (p->o->value[prevents[i]].given)
+      return false;
+  return !p->loaded->names_reductions;
+}
+
+const char *plan_choose(struct plan *p) {
+  const unsigned asked = p->methods.judged.asked;
+  const char *why = choose_tasks(p);
+  if (why == NULL || !may_fall_back(p))
+    return why;
+  const struct options *typed = p->o;
+  struct options *safety = ARENA_NEW(p->loaded->arena, struct options);
+  *safety = *typed;
+  safety->value[OPTION_PROPERTY] =
+      (struct option_value){.given = true, .text = "safety", .number = OPTIONS_SAFETY};
+  p->methods.judged.asked = asked;
+  p->o = safety;
+  const bool fine = choose_tasks(p) == NULL;
+  p->o = typed;
+  if (!fine)
+    return why;
+  p->omits_claims = !p->o->value[OPTION_CLAIM].given;
+  fprintf(typed->messages, "warning: %s: %s\n",
+          p->omits_claims ? "the claims of the model are not checked"
+                          : "safety is checked as well",
+          why);
+  return NULL;
+}
+
+/* ---- a task ---------------------------------------------------------------------------- */
+
+const struct claim *plan_begin(struct plan *p, struct plan_task *task) {
+  const struct claim *claim = claim_of(p, task);
+  choose_methods(p, task);
+  task->covers = covers(p, claim);
+  return claim == NULL ? NULL : form_of(p, claim);
+}
+
+const char *plan_omission(const struct plan *p) {
+  const struct ts_shape *shape = p->loaded->ts->shape;
+  for (uint32_t i = 0; i < shape->n_claims; i++)
+    if (is_left_out(p->o, &shape->claim[i]))
+      return "only the first automaton of the file was checked, because a checkpoint holds one "
+             "search: split the file, or run without a checkpoint";
+  return p->omits_claims
+             ? "no safety error, but these methods cannot check the claims of the model"
+             : NULL;
+}

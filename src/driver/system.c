@@ -1,0 +1,83 @@
+/* system.c - the product and the decorators around a model. See system.h. */
+#include "driver/system.h"
+
+#include "ts/check/diamond.h"
+#include "ts/check/merge_dead.h"
+#include "ts/check/self_check.h"
+#include "ts/product/product.h"
+#include "ts/unmatched.h"
+
+const char *system_open(struct system *s, const struct loaded *l, const struct claim *claim) {
+  const char *why = NULL;
+  *s = (struct system){.base = l->ts, .ts = l->ts};
+  if (claim != NULL)
+    s->ts = s->base = s->product = ts_product_open(l->ts, claim, l->budget, &why);
+  return s->base != NULL ? NULL : why;
+}
+
+bool system_wrap(struct system *s, const struct loaded *l) {
+  const struct options *o = l->o;
+  if (o->value[OPTION_SELF_CHECK].given)
+    s->ts = s->checker = ts_check_open(s->ts, l->budget);
+  if (s->ts != NULL && o->value[OPTION_CHECK].given &&
+      o->value[OPTION_CHECK].number == OPTIONS_INDEPENDENCE)
+    s->ts = s->diamond = ts_diamond_open(s->ts, l->budget);
+  if (s->ts != NULL && s->ts->shape->facts != NULL)
+    s->ts = s->facts = ts_facts_open(s->ts, l->budget);
+  return s->ts != NULL;
+}
+
+void system_close(struct system *s) {
+  ts_facts_close(s->facts);
+  ts_diamond_close(s->diamond);
+  if (s->checker != NULL)
+    ts_check_close(s->checker);
+  ts_product_close(s->product);
+  s->facts = s->diamond = s->checker = s->product = NULL;
+}
+
+/* Of --check merge and dead: how many states were not tested. */
+static uint64_t judge_reductions(const struct system *s, const struct options *o,
+                                 const char **doubt) {
+  if (s->facts == NULL)
+    return 0;
+  const char *complaint = ts_facts_complaint(s->facts);
+  if (complaint != NULL) {
+    fprintf(o->messages, "internal error: %s\n", complaint);
+    *doubt = "what a reduction takes for granted is wrong";
+  } else if (!o->value[OPTION_QUIET].given) {
+    fprintf(o->messages, "note: %llu facts about states hold\n",
+            (unsigned long long)ts_facts_tested(s->facts));
+  }
+  const struct ts_fault *failure = ts_facts_failure(s->facts);
+  if (failure != NULL && failure->place.file != NULL)
+    fprintf(o->messages,
+            "note: a step that would be merged fails (%s:%u); with --keep-going, a merged "
+            "search is then repeated without merging\n",
+            failure->place.file, failure->place.line);
+  return ts_facts_untested(s->facts);
+}
+
+/* What the decorators found, and what they had no memory for. */
+void system_judge(const struct system *s, const struct options *o, const char **doubt) {
+  if (s->ts->remembers != NULL && unmatched_is_spent(s->ts->remembers))
+    *doubt = "memory ran out for what c_track keeps of each state";
+  uint64_t untested = s->checker == NULL ? 0 : ts_check_untested(s->checker);
+  const char *complaint = s->checker == NULL ? NULL : ts_check_complaint(s->checker);
+  if (complaint != NULL) {
+    fprintf(o->messages, "internal error: a fact about the model is wrong: %s\n", complaint);
+    *doubt = "a compiled fact about the model is wrong";
+  }
+  complaint = s->diamond == NULL ? NULL : ts_diamond_complaint(s->diamond);
+  untested += s->diamond == NULL ? 0 : ts_diamond_untested(s->diamond);
+  if (complaint != NULL) {
+    fprintf(o->messages, "internal error: %s\n", complaint);
+    *doubt = "actions that are said to be independent do not commute";
+  } else if (s->diamond != NULL && !o->value[OPTION_QUIET].given) {
+    fprintf(o->messages, "note: %llu pairs of independent events commute\n",
+            (unsigned long long)ts_diamond_pairs(s->diamond));
+  }
+  untested += judge_reductions(s, o, doubt);
+  if (untested > 0 && *doubt == NULL)
+    *doubt = "memory ran out while facts about the model were tested: not all were";
+}

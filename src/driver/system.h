@@ -1,0 +1,27 @@
+/* system.h - the transition system that one search runs on: the model or its product with a
+ * claim, inside the decorators that test it (--self-check, --check). */
+#ifndef CAIRN_DRIVER_SYSTEM_H
+#define CAIRN_DRIVER_SYSTEM_H
+
+#include "driver/load/loader.h"
+
+struct system {
+  struct ts *base;    /* the model, or its product with the claim */
+  struct ts *product; /* the latter, or NULL */
+  struct ts *ts;      /* what is searched: the base, or the outermost decorator */
+  struct ts *checker; /* NULL without --self-check */
+  struct ts *diamond; /* NULL without --check independence */
+  struct ts *facts;   /* NULL without --check merge or dead */
+};
+
+/* Opens the base; the claim may be NULL. Returns why that failed, or NULL. */
+const char *system_open(struct system *, const struct loaded *, const struct claim *);
+/* Adds the decorators that the options name. False if memory ran out. */
+bool system_wrap(struct system *, const struct loaded *);
+/* After the search: prints what the decorators found, and sets *doubt if that spoils the
+ * verdict. */
+void system_judge(const struct system *, const struct options *, const char **doubt);
+/* May be called twice. */
+void system_close(struct system *);
+
+#endif

@@ -1,0 +1,171 @@
+/* boxes.c - how many states several products of sets of values have together.
+ *
+ * The size of a box is the product of the sizes of its sets. Two boxes have none in common if
+ * both know a slot, and not the same of it, which a few words show; else what they have in
+ * common is a box again. So the states of all boxes are those of the first one, and of each
+ * further one those that are in none before it: its size less what the boxes that it has in
+ * common with these have together, which is worked out in the same way.
+ */
+#include "ir/backward/boxes.h"
+
+#include <string.h>
+
+/* ---- making them ------------------------------------------------------------------------ */
+
+void boxes_open(struct boxes *b, const struct ts_shape *shape) {
+  b->shape = shape;
+  b->n = b->n_sets = b->work = 0;
+  b->words = (uint32_t)(ts_stride(shape) / 8);
+  b->full = false;
+}
+
+static uint64_t *row_of(struct boxes *b, uint32_t i) {
+  return &b->word[(size_t)2 * i * b->words];
+}
+
+static uint64_t *mask_of(struct boxes *b, uint32_t i) {
+  return row_of(b, i) + b->words;
+}
+
+/* One more, whose row and mask are to be written; false: there is no room. */
+static bool begin(struct boxes *b, uint32_t group) {
+  if (b->n == BOXES_MOST || ((size_t)b->n + 1) * 2 * b->words > BOXES_WORDS) {
+    b->full = true;
+    return false;
+  }
+  b->box[b->n++] = (struct box){group, b->n_sets, 0};
+  return true;
+}
+
+static void add_set(struct boxes *b, uint32_t slot, const struct values *values) {
+  if (b->n_sets == BOXES_SETS) {
+    b->full = true;
+    return;
+  }
+  b->set[b->n_sets++] = (struct boxes_set){slot, *values};
+  b->box[b->n - 1].n_sets++;
+}
+
+void boxes_add(struct boxes *b, const uint8_t *row, uint32_t group) {
+  if (b->full || !begin(b, group))
+    return;
+  memcpy(row_of(b, b->n - 1), row, (size_t)8 * b->words);
+  memset(mask_of(b, b->n - 1), 0xFF, (size_t)8 * b->words);
+}
+
+void boxes_free_slot(struct boxes *b, uint32_t slot, const struct values *values) {
+  const struct ts_slot *s = &b->shape->slot[slot];
+  if (b->full)
+    return;
+  memset((uint8_t *)mask_of(b, b->n - 1) + s->offset, 0, s->bytes);
+  add_set(b, slot, values);
+}
+
+/* ---- two of them ------------------------------------------------------------------------ */
+
+static bool agree(struct boxes *b, uint32_t i, uint32_t k) {
+  const uint64_t *x = row_of(b, i), *y = row_of(b, k);
+  const uint64_t *of_x = mask_of(b, i), *of_y = mask_of(b, k);
+  uint64_t differ = 0;
+  for (uint32_t w = 0; w < b->words; w++)
+    differ |= (x[w] ^ y[w]) & of_x[w] & of_y[w];
+  return differ == 0;
+}
+
+static const struct boxes_set *set_of(const struct boxes *b, uint32_t i, uint32_t slot) {
+  const struct box *box = &b->box[i];
+  for (uint32_t s = box->first; s < box->first + box->n_sets; s++)
+    if (b->set[s].slot == slot)
+      return &b->set[s];
+  return NULL;
+}
+
+/* To the box added last: the slots that box i does not know, as far as box k allows. False: no
+ * value is left. */
+static bool add_common(struct boxes *b, uint32_t i, uint32_t k, bool again) {
+  const struct box box = b->box[i];
+  for (uint32_t s = box.first; s < box.first + box.n_sets && !b->full; s++) {
+    const struct boxes_set *mine = &b->set[s], *other = set_of(b, k, mine->slot);
+    if (other == NULL) {
+      const uint8_t *row = (const uint8_t *)row_of(b, k);
+      if (!values_have(&mine->values, (int32_t)ts_value(&b->shape->slot[mine->slot], row)))
+        return false;
+    } else if (again) {
+      const struct values both = values_both(&mine->values, &other->values);
+      if (values_count(&both) == 0)
+        return false;
+      add_set(b, mine->slot, &both);
+    }
+  }
+  return true;
+}
+
+/* Adds what boxes i and k have in common, if that is anything. */
+static void add_both(struct boxes *b, uint32_t i, uint32_t k) {
+  const uint32_t n = b->n, n_sets = b->n_sets;
+  if (!begin(b, b->box[k].group))
+    return;
+  uint64_t *row = row_of(b, n), *mask = mask_of(b, n);
+  for (uint32_t w = 0; w < b->words; w++) { /* what is not known of a row is 0 there */
+    row[w] = row_of(b, i)[w] | row_of(b, k)[w];
+    mask[w] = mask_of(b, i)[w] | mask_of(b, k)[w];
+  }
+  if (add_common(b, i, k, true) && add_common(b, k, i, false))
+    return;
+  b->n = n;
+  b->n_sets = n_sets;
+}
+
+/* ---- all of them ------------------------------------------------------------------------ */
+
+static uint64_t size_of(struct boxes *b, uint32_t i) {
+  uint64_t n = 1;
+  for (uint32_t s = b->box[i].first; s < b->box[i].first + b->box[i].n_sets; s++)
+    if (__builtin_mul_overflow(n, values_count(&b->set[s].values), &n))
+      b->full = true;
+  return n;
+}
+
+static uint64_t united(struct boxes *b, uint32_t first);
+
+/* How many states of box i are in one of those from `first` on that are before it. What they
+ * have in common is put behind all others meanwhile: boxes of one group have nothing in common
+ * still. */
+static uint64_t found_before(struct boxes *b, uint32_t first, uint32_t i) {
+  const uint32_t n = b->n, n_sets = b->n_sets;
+  const uint64_t size = size_of(b, i);
+  uint64_t found = 0;
+  for (uint32_t k = first; k < i && found < size && !b->full; k++) {
+    b->full |= ++b->work > BOXES_MOST_WORK;
+    if (b->box[k].group == b->box[i].group || !agree(b, i, k))
+      continue;
+    const uint32_t before = b->n;
+    add_both(b, i, k);
+    if (b->n > before && size_of(b, before) == size)
+      found = size;
+  }
+  if (found < size)
+    found = united(b, n);
+  b->n = n;
+  b->n_sets = n_sets;
+  return found;
+}
+
+/* Of the boxes from `first` on. */
+static uint64_t united(struct boxes *b, uint32_t first) {
+  const uint32_t end = b->n;
+  uint64_t states = 0;
+  for (uint32_t i = first; i < end && !b->full; i++)
+    if (__builtin_add_overflow(states, size_of(b, i) - found_before(b, first, i), &states))
+      b->full = true;
+  return states;
+}
+
+bool boxes_count(struct boxes *b, uint64_t *states, uint64_t *sum) {
+  *sum = 0;
+  for (uint32_t i = 0; i < b->n && !b->full; i++)
+    if (__builtin_add_overflow(*sum, size_of(b, i), sum))
+      b->full = true;
+  *states = b->full ? 0 : united(b, 0);
+  return !b->full;
+}

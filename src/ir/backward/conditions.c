@@ -1,0 +1,235 @@
+/* conditions.c - what has to hold between the steps of an event (paths.c), as conditions on
+ * the row: guards, that no edge before one is executable (`else`, and in a d_step), that a
+ * process is stuck. */
+#include "ir/backward/paths.h"
+
+/* ---- what is asked --------------------------------------------------------------------- */
+
+static struct ir_expr *new_expr(const struct ways *w, struct ir_expr e) {
+  struct ir_expr *own = ARENA_NEW(w->arena, struct ir_expr);
+  *own = e;
+  return own;
+}
+
+struct ir_expr *ways_both(const struct ways *w, struct ir_expr *a, struct ir_expr *b) {
+  if (a == NULL || b == NULL)
+    return a == NULL ? b : a;
+  return new_expr(w, (struct ir_expr){.kind = IR_AND, .span = a->span, .a = a, .b = b});
+}
+
+static struct ir_expr *number(const struct ways *w, int32_t value) {
+  return new_expr(w, (struct ir_expr){.kind = IR_CONST, .value = value});
+}
+
+/* Whether the operation can be done, which is not always; NULL: that is not known here. */
+static struct ir_expr *room(const struct ways *w, const struct ir_operation *o,
+                            const struct ir_channel *c) {
+  if (c == NULL || c->capacity == 0)
+    return NULL;
+  for (uint32_t i = 0; !o->is_send && i < o->n_values; i++)
+    if (o->value[i]->kind == IR_MATCH || o->value[i]->kind == IR_CONST)
+      return NULL;
+  struct ir_expr *count =
+      new_expr(w, (struct ir_expr){.kind = IR_COUNT, .span = o->span, .channel = (void *)c});
+  return new_expr(w, (struct ir_expr){.kind = o->is_send ? IR_LT : IR_GT,
+                                      .span = o->span,
+                                      .a = count,
+                                      .b = number(w, o->is_send ? (int32_t)c->capacity : 0)});
+}
+
+static struct ir_expr *negated(const struct ways *w, struct ir_expr *e) {
+  return new_expr(w, (struct ir_expr){.kind = IR_NOT, .span = e->span, .a = e});
+}
+
+static uint32_t action_of(const struct ways *w, const struct ir_process *p,
+                          const struct ir_edge *e) {
+  const uint32_t to = e->flags & IR_ENDS ? p->n_locations : e->to;
+  const uint32_t *start = &w->u->start[w->u->first[p->index] + to];
+  uint32_t i = start[0];
+  while (i < start[1] && w->u->actions->at[w->u->order[i]].move->edge != e)
+    i++;
+  return w->u->order[i];
+}
+
+bool ways_has_escapes(const struct ir_process *p, uint32_t location) {
+  for (uint32_t i = 0; i < p->n_edges; i++)
+    if (p->edge[i].from == location && p->edge[i].escape != 0)
+      return true;
+  return false;
+}
+
+bool ways_is_checked(const struct ways *w, const struct ir_process *p,
+                     const struct ir_edge *e) {
+  return w->u->seats->apart->seat[p->index].is_checked[e - p->edge];
+}
+
+/* Whether it takes more than the row to work it out, or that may fail. */
+bool ways_is_hard(const struct ir_expr *e) {
+  return e != NULL && (apart_is_unseen(e) || small_steps_may_fail(e));
+}
+
+/* ---- partners of a handshake ----------------------------------------------------------- */
+
+/* A slot of one byte that no variable has. */
+static struct ir_expr *byte_at(const struct ways *w, uint32_t slot, uint32_t offset) {
+  static const struct ir_type byte = {.name = "byte", .bits = 8, .is_signed = false};
+  struct ir_variable *v = ARENA_NEW(w->arena, struct ir_variable);
+  *v = (struct ir_variable){
+      .name = "", .type = &byte, .length = 1, .offset = offset, .first_slot = slot};
+  return new_expr(w, (struct ir_expr){.kind = IR_VARIABLE, .variable = v});
+}
+
+static struct ir_expr *compared(const struct ways *w, enum ir_expr_kind kind, struct ir_expr *a,
+                                struct ir_expr *b) {
+  return new_expr(w, (struct ir_expr){.kind = kind, .span = a->span, .a = a, .b = b});
+}
+
+/* The process is there, and at the location. */
+static struct ir_expr *is_at(const struct ways *w, const struct ir_process *p,
+                             uint32_t location) {
+  const struct ir_model *m = w->u->model;
+  const struct apart_seat *seat = &w->u->seats->apart->seat[p->index];
+  const struct ir_slot *slot = &m->slot[seat->number];
+  struct ir_expr *all = NULL;
+  if (m->live_varies)
+    all = compared(w, IR_GT, byte_at(w, m->live_slot, m->live_offset),
+                   number(w, (int32_t)seat->number));
+  if (slot->tag_slot != TS_NONE)
+    all = ways_both(w, all,
+                    compared(w, IR_EQ, byte_at(w, slot->tag_slot, slot->offset),
+                             number(w, (int32_t)seat->seat->process->index + 1)));
+  return ways_both(w, all,
+                   new_expr(w, (struct ir_expr){.kind = IR_AT,
+                                                .process = m->process[p->index],
+                                                .location = location}));
+}
+
+/* What is sent, as the field has it; NULL: that is not said by an expression. */
+static struct ir_expr *as_field(const struct ways *w, struct ir_expr *value,
+                                const struct ir_type *type) {
+  const struct ir_range has = ir_range(value), fits = ir_type_range(type);
+  if (has.low >= fits.low && has.high <= fits.high)
+    return value;
+  return type->is_signed
+             ? NULL
+             : compared(w, IR_BAND, value, number(w, (int32_t)((1u << type->bits) - 1)));
+}
+
+/* Whether the receive takes what is sent; NULL: that is not known. */
+static struct ir_expr *takes(const struct ways *w, const struct ir_operation *send,
+                             uint32_t receive) {
+  const struct ir_move *move = w->u->actions->at[receive].move;
+  const struct ir_channel *c = w->u->seats->apart->constant[receive];
+  const struct ir_operation *o = move->edge->operation;
+  if (c == NULL || o->keep || o->n_values != c->n_fields || send->n_values != c->n_fields ||
+      ways_is_hard(move->edge->guard) || ways_is_checked(w, move->process, move->edge) ||
+      move->process->provided != NULL || ways_has_escapes(move->process, move->edge->from))
+    return NULL;
+  struct ir_expr *all =
+      ways_both(w, is_at(w, move->process, move->edge->from), move->edge->guard);
+  for (uint32_t i = 0; i < o->n_values && all != NULL; i++) {
+    struct ir_expr *value = o->value[i]->kind == IR_MATCH ? o->value[i]->a : o->value[i];
+    if (o->value[i]->kind != IR_MATCH && o->value[i]->kind != IR_CONST)
+      continue;
+    struct ir_expr *sent =
+        ways_is_hard(send->value[i]) ? NULL : as_field(w, send->value[i], c->field[i]);
+    if (sent == NULL || ways_is_hard(value))
+      return NULL;
+    all = ways_both(w, all, compared(w, IR_EQ, sent, value));
+  }
+  return all;
+}
+
+/* Whether a send of a handshake finds a partner, as a condition; NULL: that is not known. */
+static struct ir_expr *has_partner(const struct ways *w, uint32_t send) {
+  const struct undo *u = w->u;
+  const struct ir_move *move = u->actions->at[send].move;
+  struct ir_expr *any = number(w, 0);
+  for (uint32_t i = 0; i < u->actions->n; i++) {
+    const struct ir_operation *o = u->actions->at[i].move->edge->operation;
+    const struct ir_channel *c = u->seats->apart->constant[i];
+    if (o == NULL || o->is_send || u->actions->at[i].move->number == move->number ||
+        (c != NULL && c != u->seats->apart->constant[send]))
+      continue;
+    struct ir_expr *one = takes(w, move->edge->operation, i);
+    if (one == NULL)
+      return NULL;
+    any = compared(w, IR_OR, any, one);
+  }
+  return any;
+}
+
+/* ---- edges that are not executable ----------------------------------------------------- */
+
+/* Whether the operation can be done, as a condition; NULL: that is not known. */
+static struct ir_expr *can_be_done(const struct ways *w, const struct ir_process *p,
+                                   const struct ir_edge *e) {
+  const uint32_t action = action_of(w, p, e);
+  const struct ir_channel *c = w->u->seats->apart->constant[action];
+  if (c == NULL || c->capacity > 0)
+    return room(w, e->operation, c);
+  if (e->operation->keep || (p->location[e->from].flags & IR_IN_DSTEP) != 0)
+    return NULL;
+  return e->operation->is_send ? has_partner(w, action) : number(w, 0);
+}
+
+/* Whether an edge of a process is not executable, as a condition; NULL: that is not known. */
+static struct ir_expr *is_blocked(const struct ways *w, const struct ir_process *p,
+                                  const struct ir_edge *e) {
+  struct ir_expr *can = e->guard;
+  if (ways_is_checked(w, p, e) || e->escape != 0 || (e->flags & IR_ENDS) != 0)
+    return NULL;
+  if (ways_is_hard(can))
+    return NULL;
+  if (e->operation != NULL) {
+    struct ir_expr *has = can_be_done(w, p, e);
+    if (has == NULL)
+      return NULL;
+    can = ways_both(w, can, has);
+  }
+  return can == NULL ? number(w, 0) : negated(w, can);
+}
+
+/* Where there is an else, some edge is always executable. */
+static bool has_else(const struct ir_process *p, uint32_t location, const struct ir_edge *end) {
+  for (const struct ir_edge *e = p->edge; e < end; e++)
+    if (e->from == location && e->guard != NULL && e->guard->kind == IR_ELSE)
+      return true;
+  return false;
+}
+
+/* The condition that none of the edges from the location is executable, of those before `end`;
+ * NULL: that is not known, or (*always) it always holds. */
+struct ir_expr *ways_are_blocked(const struct ways *w, const struct ir_process *p,
+                                 uint32_t location, const struct ir_edge *end, bool *always) {
+  struct ir_expr *all = NULL;
+  *always = false;
+  if (has_else(p, location, end))
+    return number(w, 0);
+  for (const struct ir_edge *e = p->edge; e < end; e++) {
+    if (e->from != location)
+      continue;
+    struct ir_expr *one = is_blocked(w, p, e);
+    if (one == NULL)
+      return NULL;
+    all = ways_both(w, all, one);
+  }
+  *always = all == NULL;
+  return all;
+}
+
+/* What has to hold before an edge is taken. False: that is not known. */
+bool ways_condition(const struct ways *w, const struct ir_move *move, struct ir_expr **asked) {
+  const struct ir_process *p = move->process;
+  const struct ir_edge *e = move->edge;
+  const bool is_else = e->guard != NULL && e->guard->kind == IR_ELSE;
+  bool always = true;
+  *asked = is_else ? NULL : e->guard;
+  if (*asked != NULL && apart_is_unseen(*asked))
+    return false;
+  if (!is_else && (p->location[e->from].flags & IR_IN_DSTEP) == 0)
+    return true;
+  struct ir_expr *others = ways_are_blocked(w, p, e->from, e, &always);
+  *asked = ways_both(w, others, *asked);
+  return others != NULL || always;
+}

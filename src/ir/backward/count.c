@@ -1,0 +1,125 @@
+/* count.c - how many states are before a state, most of which are not listed.
+ *
+ * Of an action that is undone, holes are left whose values the rest of the row says nothing of:
+ * no guard and no index asks for them, and they go with all values of the others. Such a row
+ * with its holes is a box (boxes.h), and its states are not gone through. Other holes take each
+ * value in turn, in the same order as where states are listed, so that both find the same.
+ * Where each row is fired forward, and where there are instances, nothing is known of a row as
+ * a whole.
+ */
+#include "ir/backward/walk.h"
+
+#include "base/bits.h"
+
+struct slot_of {
+  const struct holes *row;
+  uint32_t slot;
+};
+
+static bool asks_for(const struct ir_expr *e, const void *context) {
+  const struct slot_of *of = context;
+  if (e->kind == IR_AT)
+    return e->process->location_slot == of->slot;
+  if (e->kind == IR_COUNT)
+    return e->channel->count_slot == of->slot;
+  if ((e->kind != IR_VARIABLE && e->kind != IR_ELEMENT) || e->variable->is_const)
+    return false;
+  const struct ir_variable *v = e->variable;
+  const uint32_t at = holes_slot(of->row, e);
+  return at == of->slot ||
+         (at == TS_NONE && of->slot >= v->first_slot && of->slot < v->first_slot + v->length);
+}
+
+/* Whether it depends on the slot if a part of the guard holds. */
+static bool guard_asks_for(const struct walk *w, const struct ir_expr *e, uint32_t slot) {
+  const struct slot_of of = {&w->row, slot};
+  if (e == NULL)
+    return false;
+  if (e->kind == IR_AND)
+    return guard_asks_for(w, e->a, slot) || guard_asks_for(w, e->b, slot);
+  return !holes_known(&w->row, e).known && ir_any_part(e, asks_for, &of);
+}
+
+static bool is_paired(const struct walk *w, uint32_t slot) {
+  return w->u->pairs != NULL && w->u->pairs->number[slot] != TS_NONE;
+}
+
+/* Whether a value of the slot, that goes with all that is known, does not go with one that
+ * another hole may have. */
+static bool is_tied_to(const struct walk *w, uint32_t slot, uint32_t other) {
+  const struct pairs *p = w->u->pairs;
+  const uint64_t left = pairs_left(p, &w->row, w->now, other);
+  uint64_t mine = pairs_left(p, &w->row, w->now, slot);
+  for (; mine != 0; mine &= mine - 1) {
+    const uint64_t *with = pairs_row(p, p->number[slot], (uint32_t)__builtin_ctzll(mine));
+    if ((left & ~pairs_get(p, with, p->number[other])) != 0)
+      return true;
+  }
+  return false;
+}
+
+/* Whether the slot says which element was stored, which not every value may allow. */
+static bool store_asks_for(const struct walk *w, uint32_t slot) {
+  const struct slot_of of = {&w->row, slot};
+  for (uint32_t i = 0; i < w->steps->n; i++) {
+    const struct small_step *s = &w->steps->at[i];
+    if (s->kind == SMALL_STORE && holes_slot(&w->row, s->expr) == TS_NONE &&
+        ir_any_part(s->expr, asks_for, &of))
+      return true;
+  }
+  return false;
+}
+
+static bool is_tied(const struct walk *w, uint32_t slot) {
+  const struct ir_action *a = &w->u->actions->at[w->action];
+  const struct holes *row = &w->row;
+  if (!w->u->is_plain || w->steps->may_fail || store_asks_for(w, slot))
+    return true;
+  for (uint32_t i = 0; i < a->n_moves; i++)
+    if (guard_asks_for(w, a->move[i].edge->guard, slot))
+      return true;
+  for (uint32_t i = 0; i < row->n_changes && is_paired(w, slot); i++) {
+    const uint32_t other = row->change[i].slot;
+    if (other != slot && holes_is(row, other) && is_paired(w, other) &&
+        is_tied_to(w, slot, other))
+      return true;
+  }
+  return false;
+}
+
+uint32_t undo_next_hole(const struct walk *w) {
+  const struct holes *row = &w->row;
+  for (uint32_t i = 0; i < row->n_changes; i++) {
+    const uint32_t slot = row->change[i].slot;
+    if (holes_is(row, slot) && (w->boxes == NULL || is_tied(w, slot)))
+      return slot;
+  }
+  return TS_NONE;
+}
+
+/* What a hole may have that nothing else depends on. */
+static struct values values_left(const struct walk *w, uint32_t slot) {
+  const struct values *all = bounds_at(w->u->bounds, slot, w->row.at);
+  if (!is_paired(w, slot))
+    return *all;
+  const uint64_t left = pairs_left(w->u->pairs, &w->row, w->now, slot);
+  struct values some = values_none();
+  for (int64_t v = INT64_MIN; values_next(all, &v);) {
+    const struct values one = values_one((int32_t)v);
+    if (pairs_have(w->u->pairs, left, slot, (int32_t)v))
+      values_unite(&some, &one);
+  }
+  return some;
+}
+
+void undo_add_box(struct walk *w) {
+  const struct holes *row = &w->row;
+  boxes_add(w->boxes, row->at, w->action);
+  for (uint32_t i = 0; i < BITS_WORDS(w->u->shape->n_slots); i++)
+    for (uint64_t left = row->hole[i]; left != 0; left &= left - 1) {
+      const uint32_t slot = 64 * i + (uint32_t)__builtin_ctzll(left);
+      const struct values values = values_left(w, slot);
+      boxes_free_slot(w->boxes, slot, &values);
+    }
+  w->cannot |= w->boxes->full;
+}

@@ -1,0 +1,319 @@
+/* paths.c - events of a model with instances, each as one list of small steps.
+ *
+ * Which steps an event may be is known before the model runs: while its process keeps control
+ * the next step is another edge from where it came to, and after a send of a handshake comes a
+ * receive of another process. So for each last step the ways that end with it are listed, the
+ * last step first, as instances.c finds them in each state; but here all that has to hold in
+ * between is a step of its own (SMALL_ASK): guards, that no edge before it was executable
+ * (`else`, and in a d_step), that the process is stuck where an event ends although it would
+ * keep control. Then an event is undone like an action of one step, and nothing has to be fired
+ * forward to know that it leads there.
+ *
+ * That cannot be said of all: processes that come, channels that are not known, sorted
+ * sends, receives that look for their message, what is asked of other processes, priorities of
+ * escapes, and ways that are too long or too many. Then it is said that these are not all.
+ */
+#include "ir/backward/paths.h"
+
+#include "ir/values/instance_steps.h"
+
+/* ---- which actions are taken ----------------------------------------------------------- */
+
+static bool is_hidden(const struct small_step *step) {
+  return step->kind == SMALL_STORE && step->expr->variable->is_hidden;
+}
+
+static bool steps_are_taken(const struct small_steps *steps) {
+  bool taken = !steps->more;
+  for (uint32_t i = 0; i < steps->n && taken; i++) {
+    const struct small_step *s = &steps->at[i];
+    taken = !s->is_unseen && s->kind != SMALL_RUN && !is_hidden(s);
+  }
+  return taken;
+}
+
+/* Only the interpreter gives its channels back to a process that has ended. */
+static bool end_is_taken(const struct ir_move *move) {
+  return !(move->edge->flags & IR_ENDS) || move->process->n_own_channels == 0;
+}
+
+/* What else its effects work out must neither fail nor ask for more than the row. */
+static bool effects_are_taken(const struct ir_edge *e) {
+  for (uint32_t i = 0; i < e->n_effects; i++) {
+    const struct ir_effect *effect = &e->effect[i];
+    if (effect->kind == IR_ASSERT && ways_is_hard(effect->value))
+      return false;
+    for (uint32_t k = 0; effect->kind == IR_PRINT && k < effect->n_arguments; k++)
+      if (ways_is_hard(effect->argument[k]))
+        return false;
+  }
+  return true;
+}
+
+static bool operation_is_taken(const struct ir_operation *o, const struct ir_channel *c) {
+  if (o == NULL)
+    return true;
+  if (c == NULL || o->sorted || o->random || o->keep || o->n_values != c->n_fields)
+    return false;
+  for (uint32_t i = 0; i < o->n_values && !o->is_send; i++) {
+    const struct ir_expr *e = o->value[i];
+    if (e->kind == IR_MATCH && apart_is_unseen(e->a))
+      return false;
+  }
+  return true;
+}
+
+static bool is_taken(const struct ways *w, uint32_t action) {
+  const struct ir_move *move = w->u->actions->at[action].move;
+  const struct ir_edge *e = move->edge;
+  struct ir_expr *asked;
+  return move->process->provided == NULL && !ways_is_checked(w, move->process, e) &&
+         steps_are_taken(&w->u->steps[action]) && effects_are_taken(e) &&
+         operation_is_taken(e->operation, w->u->seats->apart->constant[action]) &&
+         end_is_taken(move) && !ways_has_escapes(move->process, e->from) &&
+         ways_condition(w, move, &asked);
+}
+
+/* ---- one way --------------------------------------------------------------------------- */
+
+static void ask(struct making *m, const struct ir_expr *e) {
+  if (e != NULL)
+    making_add(m, SMALL_ASK)->expr = e;
+}
+
+/* The steps of an action, with temporaries from `base` on, but for its operation. */
+static void add_steps(struct ways *w, struct making *m, uint32_t action, bool is_handshake) {
+  const struct small_steps *steps = &w->u->steps[action];
+  const uint32_t base = making_temporaries(m, steps->n_temporaries);
+  for (uint32_t i = 0; i < steps->n; i++) {
+    const struct small_step *from = &steps->at[i];
+    if (from->kind == SMALL_OPERATE && is_handshake)
+      continue;
+    struct small_step *step = making_add(m, from->kind);
+    *step = *from;
+    step->temporary += base;
+  }
+  m->steps.may_fail |= steps->may_fail;
+  m->steps.size += steps->size;
+}
+
+static const struct small_step *operation_of(const struct small_steps *steps) {
+  uint32_t i = 0;
+  while (steps->at[i].kind != SMALL_OPERATE)
+    i++;
+  return &steps->at[i];
+}
+
+/* The receive: values of the message are in temporaries of the sender. */
+static void add_received(struct ways *w, struct making *m, uint32_t action, uint32_t sent) {
+  const struct small_steps *steps = &w->u->steps[action];
+  const struct small_step *operate = operation_of(steps);
+  const uint32_t base = making_temporaries(m, steps->n_temporaries);
+  for (uint32_t i = 0; i < steps->n; i++) {
+    const struct small_step *from = &steps->at[i];
+    for (uint32_t k = 0; from == operate && k < operate->n; k++) {
+      const struct ir_expr *value = operate->operation->value[k];
+      if (value->kind != IR_MATCH && value->kind != IR_CONST)
+        continue;
+      struct small_step *same = making_add(m, SMALL_SAME);
+      same->expr = value->kind == IR_MATCH ? value->a : value;
+      same->temporary = sent + k;
+    }
+    if (from == operate)
+      continue;
+    struct small_step *step = making_add(m, from->kind);
+    const uint32_t t = from->temporary;
+    *step = *from;
+    step->temporary = t >= operate->temporary && t < operate->temporary + operate->n
+                          ? sent + (t - operate->temporary)
+                          : base + t;
+  }
+  m->steps.may_fail |= steps->may_fail;
+  m->steps.size += steps->size;
+}
+
+static bool shakes_hands(const struct ways *w, uint32_t action, bool is_send) {
+  const struct ir_operation *o = w->u->actions->at[action].move->edge->operation;
+  return o != NULL && o->is_send == is_send &&
+         w->u->seats->apart->constant[action]->capacity == 0;
+}
+
+/* All steps of the path; *before: what holds before the first. */
+static void add_all(struct ways *w, struct making *m, struct ir_expr **before) {
+  for (uint32_t i = w->n_path; i-- > 0;) {
+    const uint32_t action = w->path[i];
+    const bool is_first = i + 1 == w->n_path;
+    struct ir_expr *asked = NULL, *other = NULL;
+    ways_condition(w, w->u->actions->at[action].move, &asked);
+    if (!shakes_hands(w, action, true)) {
+      *before = is_first ? asked : *before;
+      ask(m, is_first ? NULL : asked);
+      add_steps(w, m, action, false);
+      continue;
+    }
+    const uint32_t receive = w->path[--i];
+    ways_condition(w, w->u->actions->at[receive].move, &other);
+    *before = is_first ? ways_both(w, asked, other) : *before;
+    ask(m, is_first ? NULL : ways_both(w, asked, other));
+    const uint32_t base = m->steps.n_temporaries;
+    add_steps(w, m, action, true);
+    add_received(w, m, receive, base + operation_of(&w->u->steps[action])->temporary);
+  }
+}
+
+/* Who moves, in the order of their first steps, from where to where; 0: too many do. */
+static uint32_t find_moves(const struct ways *w, struct ir_move *move, struct ir_edge *edge) {
+  uint32_t n = 0;
+  for (uint32_t i = w->n_path; i-- > 0;) {
+    const struct ir_move *one = w->u->actions->at[w->path[i]].move;
+    uint32_t k = 0;
+    while (k < n && move[k].process != one->process)
+      k++;
+    if (k == WAYS_MOVERS)
+      return 0;
+    if (k == n) {
+      edge[n] = (struct ir_edge){.span = one->edge->span, .from = one->edge->from};
+      move[n] = (struct ir_move){one->process, &edge[n], one->number};
+      n++;
+    }
+    edge[k].to = one->edge->flags & IR_ENDS ? 0 : one->edge->to; /* its place is zero then */
+    edge[k].flags = one->edge->flags & IR_ENDS;
+  }
+  return n;
+}
+
+/* False: it cannot be said. */
+static bool add_way(struct ways *w) {
+  const uint32_t last = w->path[0], first = w->path[w->n_path - 1];
+  const struct ir_move *end = w->u->actions->at[last].move;
+  struct making m = {.arena = w->arena};
+  struct ir_move *move = ARENA_ARRAY(w->arena, WAYS_MOVERS, struct ir_move);
+  struct ir_edge *edge = ARENA_ARRAY(w->arena, WAYS_MOVERS, struct ir_edge);
+  const uint32_t n_moves = find_moves(w, move, edge);
+  struct ir_expr *before = NULL;
+  if (n_moves == 0 || w->found->way.n == WAYS_MOST)
+    return false;
+  add_all(w, &m, &before);
+  edge[0].guard = before;
+  if (seat_keeps(end->process, end->edge)) {
+    bool always;
+    struct ir_expr *stuck = ways_are_blocked(
+        w, end->process, end->edge->to, end->process->edge + end->process->n_edges, &always);
+    if (stuck == NULL && !always)
+      return false;
+    ask(&m, stuck);
+  }
+  *ARENA_PUSH(w->arena, &w->found->way) =
+      (struct undo_way){first, last, {n_moves, move}, m.steps};
+  return true;
+}
+
+/* ---- all ways -------------------------------------------------------------------------- */
+
+static bool go_on(struct ways *w, uint32_t action);
+
+static bool find_senders(struct ways *w, uint32_t receive) {
+  const struct undo *u = w->u;
+  const struct apart *a = u->seats->apart;
+  for (uint32_t i = 0; i < u->actions->n; i++) {
+    const struct ir_move *move = u->actions->at[i].move;
+    const struct ir_operation *o = move->edge->operation;
+    if (o == NULL || !o->is_send || move->number == u->actions->at[receive].move->number)
+      continue;
+    if (a->constant[i] == NULL || (a->constant[i] == a->constant[receive] && !go_on(w, i)))
+      return false;
+  }
+  return true;
+}
+
+static bool find_before(struct ways *w, const struct ir_move *move) {
+  const struct undo *u = w->u;
+  const uint32_t *start = &u->start[u->first[move->process->index] + move->edge->from];
+  for (uint32_t i = start[0]; i < start[1]; i++) {
+    const struct ir_edge *e = u->actions->at[u->order[i]].move->edge;
+    if (!seat_keeps(move->process, e))
+      continue;
+    const struct ir_channel *c = u->seats->apart->constant[u->order[i]];
+    if (e->operation != NULL && e->operation->is_send && c != NULL && c->capacity == 0)
+      continue; /* who has received goes on */
+    if (!go_on(w, u->order[i]))
+      return false;
+  }
+  return true;
+}
+
+/* One more step before those of the path; false: not all that is before can be said. */
+static bool go_on(struct ways *w, uint32_t action) {
+  const struct undo_seats *s = w->u->seats;
+  if (w->n_path == WAYS_STEPS || !is_taken(w, action))
+    return false;
+  w->path[w->n_path++] = action;
+  bool good = true;
+  if (shakes_hands(w, action, false)) {
+    good = find_senders(w, action);
+  } else {
+    if (s->rests[action])
+      good = add_way(w);
+    if (good && s->follows[action])
+      good = find_before(w, w->u->actions->at[action].move);
+  }
+  w->n_path--;
+  return good;
+}
+
+struct undo_ways undo_ways(const struct undo *u, uint32_t action) {
+  struct undo_ways found = {{NULL, 0, 0}, true};
+  struct ways w = {.u = u, .arena = u->model->arena, .found = &found};
+  const struct ir_channel *c = u->seats->apart->constant[action];
+  const struct ir_operation *o = u->actions->at[action].move->edge->operation;
+  const bool offers = o != NULL && o->is_send && c != NULL && c->capacity == 0;
+  if (!u->seats->goes_on[action] && !offers)
+    found.are_all = go_on(&w, action);
+  return found;
+}
+
+/* ---- what has to be counted together --------------------------------------------------- */
+
+static uint32_t first_of(uint32_t *together, uint32_t action) {
+  while (together[action] != action)
+    action = together[action] = together[together[action]];
+  return action;
+}
+
+static void unite(uint32_t *together, uint32_t a, uint32_t b) {
+  together[first_of(together, a)] = first_of(together, b);
+}
+
+static bool may_send(const struct undo *u, uint32_t action) {
+  const struct ir_operation *o = u->actions->at[action].move->edge->operation;
+  return o != NULL && o->is_send && seat_is_long(u->seats->apart, action);
+}
+
+static bool may_receive(const struct undo *u, uint32_t action) {
+  const struct ir_operation *o = u->actions->at[action].move->edge->operation;
+  return o != NULL && !o->is_send && seat_is_long(u->seats->apart, action);
+}
+
+/* Whether both may be on the same channel. */
+static bool may_meet(const struct undo *u, uint32_t send, uint32_t receive) {
+  const struct ir_channel *const *constant = u->seats->apart->constant;
+  return constant[send] == NULL || constant[receive] == NULL ||
+         constant[send] == constant[receive];
+}
+
+void undo_ways_together(const struct undo *u, uint32_t *together) {
+  for (uint32_t i = 0; i < u->actions->n; i++)
+    together[i] = i;
+  for (uint32_t i = 0; i < u->actions->n; i++) {
+    const struct ir_move *move = u->actions->at[i].move;
+    const uint32_t *start = &u->start[u->first[move->process->index] + move->edge->from];
+    for (uint32_t k = start[0]; k < start[1] && u->seats->follows[i]; k++)
+      if (seat_keeps(move->process, u->actions->at[u->order[k]].move->edge))
+        unite(together, i, u->order[k]);
+    for (uint32_t k = 0; k < u->actions->n && may_receive(u, i); k++)
+      if (may_send(u, k) && may_meet(u, k, i))
+        unite(together, i, k);
+  }
+  for (uint32_t i = 0; i < u->actions->n; i++)
+    together[i] = first_of(together, i);
+}

@@ -1,0 +1,161 @@
+/* prepare.c - what is known of a model that is to go backward: made once, used by
+ * predecessors.c. */
+#include "ir/backward/walk.h"
+
+#include "ir/backward/predecessors.h"
+
+static const char *why_not(const struct ir_model *m, const struct ts_shape *shape) {
+  if (shape->n_slots > TS_MAX_BYTES)
+    return "its states are too long";
+  if (m->embedded != NULL)
+    return "it has text in C";
+  if (m->uses_last)
+    return "it is asked who moved last";
+  if (m->uses_priority)
+    return "its processes have priorities";
+  if (m->lossy)
+    return "its channels may lose messages";
+  if (m->trace != NULL)
+    return "a trace follows its messages";
+  return NULL;
+}
+
+static bool any_committed(const struct ir_model *m) {
+  for (uint32_t p = 0; p < m->n_processes; p++)
+    for (uint32_t i = 0; i < m->process[p]->n_locations; i++)
+      if (m->process[p]->location[i].flags & IR_COMMITTED)
+        return true;
+  return false;
+}
+
+/* Each message has all of its fields. */
+static bool is_plain(const struct ir_model *m) {
+  for (uint32_t p = 0; p < m->n_processes; p++) {
+    const struct ir_process *process = m->process[p];
+    for (uint32_t i = 0; i < process->n_edges; i++) {
+      const struct ir_edge *e = &process->edge[i];
+      if (e->sync != IR_NO_SYNC && e->channel->capacity > 0 &&
+          e->n_values != e->channel->n_fields)
+        return false;
+    }
+  }
+  return true;
+}
+
+static uint32_t leads_to(const struct undo *u, uint32_t action) {
+  const struct ir_move *move = u->actions->at[action].move;
+  return move->edge->flags & IR_ENDS ? move->process->n_locations : move->edge->to;
+}
+
+/* Only the common step fires, and it may lead to each location of the first process. */
+static const uint32_t *sort_common(const struct undo *u, uint32_t *start) {
+  const struct ir_model *m = u->model;
+  const uint32_t n = u->first[m->n_processes];
+  uint32_t *order = ARENA_ARRAY(m->arena, n + (size_t)1, uint32_t), p = 0;
+  while (p + 1 < m->n_processes && m->process[p]->is_property)
+    p++;
+  for (uint32_t i = 0; i < n; i++) {
+    order[i] = u->actions->n - 1;
+    start[i + 1] = start[i] + (i >= u->first[p] && i < u->first[p + 1]);
+  }
+  return order;
+}
+
+/* The actions by where their first process is afterwards, but for those that are compiled:
+ * where those of each location begin in the order that is given back. */
+static const uint32_t *sort_actions(const struct undo *u, const uint32_t **start) {
+  const struct ir_model *m = u->model;
+  const uint32_t n = u->first[m->n_processes];
+  uint32_t *at = ARENA_ARRAY(m->arena, n + (size_t)2, uint32_t);
+  *start = at;
+  if (m->synchronous)
+    return sort_common(u, at);
+  uint32_t *order = ARENA_ARRAY(m->arena, u->actions->n + (size_t)1, uint32_t);
+  for (uint32_t i = 0; i < u->actions->n; i++) {
+    at[u->first[u->actions->at[i].move->process->index] + leads_to(u, i) + 2] +=
+        !u->compiled[i];
+  }
+  for (uint32_t i = 2; i <= n; i++)
+    at[i] += at[i - 1];
+  for (uint32_t i = 0; i < u->actions->n; i++) {
+    if (!u->compiled[i])
+      order[at[u->first[u->actions->at[i].move->process->index] + leads_to(u, i) + 1]++] = i;
+  }
+  return order;
+}
+
+static const uint32_t *number_locations(const struct ir_model *m) {
+  uint32_t *first = ARENA_ARRAY(m->arena, m->n_processes + (size_t)1, uint32_t);
+  for (uint32_t p = 0; p < m->n_processes; p++)
+    first[p + 1] =
+        first[p] + m->process[p]->n_locations + 1; /* the last one: ends of processes */
+  return first;
+}
+
+void undo_compiled(struct undo *u) {
+  u->rest = sort_actions(u, &u->rest_start);
+  u->has_rest = u->rest_start[u->first[u->model->n_processes]] > 0;
+}
+
+uint32_t undo_n_compiled(const struct undo *u) {
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < u->actions->n; i++)
+    n += u->compiled[i];
+  return n;
+}
+
+/* The same, and nothing is left out because it cannot be reached. */
+static const struct undo *of_types(const struct undo *u, const struct ir_model *m,
+                                   const struct ir_actions *actions) {
+  struct undo *all = ARENA_NEW(u->model->arena, struct undo);
+  *all = *u;
+  if (m->has_instances)
+    undo_take_apart(all, m, actions, false);
+  all->bounds = bounds_of_types(all->model, u->shape);
+  all->pairs = NULL;
+  all->patience = UNDO_PATIENCE;
+  return all;
+}
+
+/* Of a model without instances. Bounds relate no two processes, so those of the edges alone
+ * hold also where all move at once; pairs do not, unless they were observed. */
+static void open_plain(struct undo *u, const struct ir_model *m,
+                       const struct ir_actions *actions) {
+  const struct ts_shape *shape = u->shape;
+  const struct ir_actions moving = {actions->n - m->synchronous, actions->at, actions->first};
+  struct small_steps *steps = ARENA_ARRAY(m->arena, actions->n + (size_t)1, struct small_steps);
+  for (uint32_t i = 0; i < moving.n; i++)
+    steps[i] = small_steps_of(m, &actions->at[i]);
+  u->model = m;
+  u->actions = actions;
+  u->steps = steps;
+  u->bounds =
+      bounds_find(m, &moving, shape, steps,
+                  m->assumed == NULL ? NULL : bounds_assumed(m->assumed, shape, m->arena));
+  if (!m->synchronous || m->assumed != NULL)
+    u->pairs = pairs_find(m, &moving, shape, steps, u->bounds, NULL);
+  u->is_plain = is_plain(m);
+  u->commits = any_committed(m);
+}
+
+struct undo *ir_undo(const struct ir_model *m, const struct ir_actions *actions,
+                     const struct ts_shape *shape, const char **why) {
+  *why = why_not(m, shape);
+  if (*why != NULL)
+    return NULL;
+  struct undo *u = ARENA_NEW(m->arena, struct undo);
+  u->shape = shape;
+  if (m->has_instances && !undo_open_seats(u, m, actions, shape)) {
+    *why = "it has too many actions";
+    return NULL;
+  }
+  if (!m->has_instances)
+    open_plain(u, m, actions);
+  u->patience = 1;
+  u->first = number_locations(u->model);
+  u->compiled = ARENA_ARRAY(m->arena, u->actions->n + (size_t)1, bool);
+  u->order = sort_actions(u, &u->start);
+  undo_compiled(u);
+  u->all = of_types(u, m, actions);
+  return u;
+}

@@ -1,0 +1,313 @@
+/* sync.c - undoing the common step of a synchronous system.
+ *
+ * All edges read the old state, so they cannot be undone one after the other. The row is the
+ * old state from the start, with a hole for each location, and for each slot that an edge to
+ * where its process is now may write. Each process in turn takes each such edge, which is done
+ * forward on the row and taken back: what it stores must be what the state has, for two that
+ * write one slot are a model error. Where it reads a hole, that is solved for or takes each
+ * value, and the edge is done anew. A slot that nobody is left to write had the value it has.
+ *
+ * Two ways differ in an edge or in a value, so no event comes twice. Each is fired forward.
+ */
+#include "ir/backward/walk.h"
+
+#include <string.h>
+
+struct common {
+  struct walk *w;
+  uint32_t n_open;   /* the first so many changes of the row made holes of variables */
+  uint32_t *writers; /* by slot: stores that write it, or still may */
+  uint32_t *stored;  /* slots that the chosen edges have written */
+  uint32_t n_stored;
+};
+
+/* The edge of a process, and those of the processes before it. */
+struct chosen {
+  const struct ir_move *move;
+  const struct chosen *before;
+};
+
+/* The hole at which an edge got stuck. */
+struct need {
+  uint32_t slot; /* TS_NONE: none, the edge does not lead to the state */
+  bool is_solved;
+  int32_t only;
+};
+
+/* ---- who may write what ----------------------------------------------------------------- */
+
+static int32_t value_after(const struct walk *w, uint32_t slot) {
+  return (int32_t)ts_value(&w->u->shape->slot[slot], w->after);
+}
+
+static bool leads_here(const struct walk *w, const struct ir_move *move) {
+  return value_after(w, move->process->location_slot) == (int32_t)move->edge->to;
+}
+
+/* The slots of which an effect writes one. */
+static struct ts_range targets(const struct ir_effect *effect) {
+  if (effect->kind != IR_ASSIGN)
+    return (struct ts_range){0, 0};
+  const struct ir_variable *v = effect->target->variable;
+  if (effect->target->kind == IR_ELEMENT) {
+    const struct ir_range r = ir_range(effect->target->a);
+    if (r.low >= 0 && (uint32_t)r.high < v->length)
+      return (struct ts_range){v->first_slot + (uint32_t)r.low, (uint32_t)(r.high - r.low) + 1};
+  }
+  return (struct ts_range){v->first_slot, v->length};
+}
+
+static void count_edge(struct common *c, const struct ir_edge *edge, int32_t more) {
+  for (uint32_t i = 0; i < edge->n_effects; i++) {
+    const struct ts_range r = targets(&edge->effect[i]);
+    for (uint32_t slot = r.first; slot < r.first + r.n; slot++)
+      c->writers[slot] += (uint32_t)more;
+  }
+}
+
+static void count_process(struct common *c, uint32_t p, int32_t more) {
+  const struct ir_actions *actions = c->w->u->actions;
+  for (uint32_t i = actions->first[p]; i < actions->first[p + 1]; i++)
+    if (leads_here(c->w, actions->at[i].move))
+      count_edge(c, actions->at[i].move->edge, more);
+}
+
+/* ---- what follows for the row ----------------------------------------------------------- */
+
+/* Fills the slot if it is a hole; whether it has the value then. */
+static bool have(struct holes *row, uint32_t slot, int32_t value) {
+  if (holes_is(row, slot))
+    holes_set(row, slot, value);
+  return holes_value(row, slot) == value;
+}
+
+static bool may_have(const struct walk *w, uint32_t slot) {
+  return holes_is(&w->row, slot) ||
+         values_have(bounds_at(w->u->bounds, slot, w->row.at), holes_value(&w->row, slot));
+}
+
+/* Fills the holes that have one value only by now; false: there is no such state. */
+static bool settle(struct common *c, const struct chosen *chosen) {
+  struct walk *w = c->w;
+  for (uint32_t i = 0; i < c->n_open; i++) {
+    const uint32_t slot = w->row.change[i].slot;
+    if (c->writers[slot] == 0 && !have(&w->row, slot, value_after(w, slot)))
+      return false;
+  }
+  for (; chosen != NULL; chosen = chosen->before) {
+    uint32_t n;
+    const uint32_t *own = bounds_own(w->u->bounds, chosen->move->process, &n);
+    if (!undo_holds(w, chosen->move->edge->guard))
+      return false;
+    for (uint32_t i = 0; i < n; i++)
+      if (!may_have(w, own[i]))
+        return false;
+  }
+  return w->u->pairs == NULL || pairs_allow(w->u->pairs, &w->row, w->now);
+}
+
+static void with_each(struct common *c, const struct chosen *chosen, uint32_t slot,
+                      const struct values *values,
+                      void (*go_on)(struct common *, const struct chosen *)) {
+  struct walk *w = c->w;
+  const uint32_t mark = w->row.n_changes;
+  if (!undo_may_try(w, values))
+    return;
+  for (int64_t v = INT64_MIN; !undo_is_over(w) && values_next(values, &v);) {
+    if (have(&w->row, slot, (int32_t)v) && settle(c, chosen))
+      go_on(c, chosen);
+    holes_take_back(&w->row, mark);
+  }
+}
+
+/* ---- when all have an edge -------------------------------------------------------------- */
+
+/* As the code of the model numbers it: a digit for each process counts its enabled edges. Where
+ * a guard fails or the number is too large, the step is a model error whatever this says. */
+static uint32_t choice_of(const struct walk *w, const struct chosen *chosen) {
+  const struct ir_actions *actions = w->u->actions;
+  uint32_t choice = 0;
+  for (uint32_t weight = 1; chosen != NULL; chosen = chosen->before) {
+    const uint32_t p = chosen->move->process->index;
+    uint32_t enabled = 0;
+    for (uint32_t i = actions->first[p]; i < actions->first[p + 1]; i++) {
+      const struct ir_edge *e = actions->at[i].move->edge;
+      if (e == chosen->move->edge)
+        choice += weight * enabled;
+      enabled += e->from == chosen->move->edge->from &&
+                 (e->guard == NULL || holes_known(&w->row, e->guard).at != 0);
+    }
+    weight *= enabled;
+  }
+  return choice;
+}
+
+/* The holes that no effect has read. */
+static void fill(struct common *c, const struct chosen *chosen) {
+  struct walk *w = c->w;
+  for (uint32_t i = 0; i < c->n_open; i++) {
+    const uint32_t slot = w->row.change[i].slot;
+    if (!may_have(w, slot))
+      return;
+    if (holes_is(&w->row, slot)) {
+      with_each(c, chosen, slot, bounds_at(w->u->bounds, slot, w->row.at), fill);
+      return;
+    }
+  }
+  /* One guard may have filled the last hole of another one, which was asked before it. */
+  if (!settle(c, chosen) || !undo_may_fire(w))
+    return;
+  w->event = (struct ts_event){w->action, choice_of(w, chosen)};
+  undo_fire(w);
+}
+
+/* ---- one edge --------------------------------------------------------------------------- */
+
+static bool is_last_store(const struct ir_edge *edge, uint32_t effect, uint32_t slot) {
+  for (uint32_t i = effect + 1; i < edge->n_effects; i++) {
+    const struct ts_range r = targets(&edge->effect[i]);
+    if (slot >= r.first && slot < r.first + r.n)
+      return false;
+  }
+  return true;
+}
+
+static bool assign(struct walk *w, const struct ir_edge *edge, uint32_t i, struct need *need) {
+  const struct ir_effect *e = &edge->effect[i];
+  const struct ir_type *type = e->target->variable->type;
+  const uint32_t slot = holes_slot(&w->row, e->target);
+  if (slot == TS_NONE) {
+    need->slot = holes_in(&w->row, e->target->a);
+    return false;
+  }
+  const struct ir_value value = holes_known(&w->row, e->value);
+  const bool is_last = is_last_store(edge, i, slot);
+  if (value.known) {
+    holes_set(&w->row, slot, values_cut_one(value.at, type));
+    return !is_last || holes_value(&w->row, slot) == value_after(w, slot);
+  }
+  need->is_solved = is_last && holes_solve(&w->row, e->value, (uint32_t)value_after(w, slot),
+                                           ir_type_bits(type), &need->slot, &need->only);
+  if (!need->is_solved)
+    need->slot = holes_in(&w->row, e->value);
+  return false;
+}
+
+/* Whether the edge stores what the state has; then its slots are added to c->stored. The row
+ * stays as it is. */
+static bool fits(struct common *c, const struct ir_move *move, struct need *need) {
+  struct holes *row = &c->w->row;
+  const uint32_t mark = row->n_changes;
+  bool fine = true;
+  holes_set(row, move->process->location_slot, (int32_t)move->edge->to);
+  for (uint32_t i = 0; fine && i < move->edge->n_effects; i++)
+    fine = move->edge->effect[i].kind != IR_ASSIGN || assign(c->w, move->edge, i, need);
+  for (uint32_t i = mark; fine && i < row->n_changes; i++)
+    fine = holes_value(row, row->change[i].slot) == value_after(c->w, row->change[i].slot);
+  c->w->cannot |= c->n_stored + (row->n_changes - mark) > HOLES_CHANGES;
+  fine = fine && !undo_is_over(c->w);
+  for (uint32_t i = mark; fine && i < row->n_changes; i++)
+    c->stored[c->n_stored++] = row->change[i].slot;
+  holes_take_back(row, mark);
+  return fine;
+}
+
+static struct values values_needed(const struct walk *w, const struct need *need) {
+  const struct ts_shape *shape = w->u->shape;
+  const struct ts_variable *v = &shape->variable[shape->slot[need->slot].variable];
+  if (v->is_location)
+    return values_between(0, (int64_t)v->n_values - 1);
+  const struct values *ever = bounds_ever(w->u->bounds, need->slot);
+  return need->is_solved ? values_within(ever, need->only, need->only) : *ever;
+}
+
+static void choose(struct common *c, const struct chosen *before);
+
+static void take_edge(struct common *c, const struct chosen *chosen) {
+  const uint32_t first = c->n_stored;
+  struct need need = {.slot = TS_NONE};
+  if (fits(c, chosen->move, &need)) {
+    count_edge(c, chosen->move->edge, -1); /* it is known now which elements it writes */
+    for (uint32_t i = first; i < c->n_stored; i++)
+      c->writers[c->stored[i]]++;
+    if (settle(c, chosen))
+      choose(c, chosen);
+    while (c->n_stored > first)
+      c->writers[c->stored[--c->n_stored]]--;
+    count_edge(c, chosen->move->edge, 1);
+  } else if (need.slot != TS_NONE) {
+    const struct values values = values_needed(c->w, &need);
+    with_each(c, chosen, need.slot, &values, take_edge);
+  }
+}
+
+/* ---- all -------------------------------------------------------------------------------- */
+
+/* Each edge of the next process. */
+static void choose(struct common *c, const struct chosen *before) {
+  const struct ir_model *m = c->w->u->model;
+  const struct ir_actions *actions = c->w->u->actions;
+  uint32_t p = before == NULL ? 0 : before->move->process->index + 1;
+  while (p < m->n_processes && m->process[p]->is_property)
+    p++;
+  if (p == m->n_processes) {
+    fill(c, before);
+    return;
+  }
+  count_process(c, p, -1);
+  for (uint32_t i = actions->first[p]; i < actions->first[p + 1] && !undo_is_over(c->w); i++) {
+    const struct chosen chosen = {actions->at[i].move, before};
+    if (!leads_here(c->w, chosen.move))
+      continue;
+    const struct values from = values_one((int32_t)chosen.move->edge->from);
+    count_edge(c, chosen.move->edge, 1);
+    with_each(c, &chosen, m->process[p]->location_slot, &from, take_edge);
+    count_edge(c, chosen.move->edge, -1);
+  }
+  count_process(c, p, 1);
+}
+
+void undo_common(struct walk *w, uint32_t action) {
+  const struct ir_model *m = w->u->model;
+  uint32_t writers[TS_MAX_BYTES], stored[HOLES_CHANGES];
+  struct common c = {.w = w, .writers = writers, .stored = stored};
+  w->action = action;
+  memset(writers, 0, w->u->shape->n_slots * sizeof *writers);
+  for (uint32_t p = 0; p < m->n_processes; p++)
+    count_process(&c, p, 1);
+  for (uint32_t slot = 0; slot < w->u->shape->n_slots; slot++)
+    if (writers[slot] > 0)
+      holes_make(&w->row, slot);
+  c.n_open = w->row.n_changes;
+  for (uint32_t p = 0; p < m->n_processes; p++)
+    if (!m->process[p]->is_property)
+      holes_make(&w->row, m->process[p]->location_slot);
+  choose(&c, NULL);
+  holes_take_back(&w->row, 0);
+}
+
+/* ---- without a state -------------------------------------------------------------------- */
+
+/* Each store has overwritten some value of one of its slots. */
+static uint64_t ways_of_edge(const struct undo *u, const struct ir_edge *edge) {
+  uint64_t ways = 1;
+  for (uint32_t i = 0; i < edge->n_effects; i++) {
+    const struct ts_range r = targets(&edge->effect[i]);
+    uint64_t n = r.n == 0;
+    for (uint32_t slot = r.first; slot < r.first + r.n; slot++)
+      n += values_count(bounds_ever(u->bounds, slot));
+    ways = undo_times(ways, n);
+  }
+  return ways;
+}
+
+uint64_t undo_common_ways(const struct undo *u) {
+  uint64_t ways = 1;
+  for (uint32_t p = 0; p < u->model->n_processes; p++) {
+    uint64_t n = u->model->process[p]->is_property;
+    for (uint32_t i = u->actions->first[p]; i < u->actions->first[p + 1]; i++)
+      n = undo_plus(n, ways_of_edge(u, u->actions->at[i].move->edge));
+    ways = undo_times(ways, n);
+  }
+  return ways;
+}

@@ -1,0 +1,97 @@
+/* atomic.c - loops and rendezvous within atomic sequences. See atomic.h. */
+#include "ir/model/atomic.h"
+
+#include "base/cut.h"
+
+/* Marks every location from which a marked one is reached without giving up control. */
+static bool *spread_back(struct arena *arena, const struct ir_process *p, bool *marked) {
+  uint32_t *into = ARENA_ARRAY(arena, p->n_locations, uint32_t); /* lists of edges, from 1 */
+  uint32_t *next = ARENA_ARRAY(arena, p->n_edges, uint32_t);
+  uint32_t *open = ARENA_ARRAY(arena, p->n_locations, uint32_t), n = 0;
+  for (uint32_t k = 0; k < p->n_edges; k++)
+    if (atomic_continues(p, &p->edge[k])) {
+      next[k] = into[p->edge[k].to];
+      into[p->edge[k].to] = k + 1;
+    }
+  for (uint32_t l = 0; l < p->n_locations; l++)
+    if (marked[l])
+      open[n++] = l;
+  while (n > 0)
+    for (uint32_t k = into[open[--n]]; k > 0; k = next[k - 1]) {
+      const uint32_t from = p->edge[k - 1].from;
+      if (!marked[from])
+        open[n++] = from;
+      marked[from] = true;
+    }
+  return marked;
+}
+
+const bool *atomic_may_loop(const struct ir_model *m, const struct ir_process *p) {
+  const struct ir_edge **edge = ir_edges_in_order(m->arena, p);
+  uint32_t *to = ARENA_ARRAY(m->arena, p->n_edges, uint32_t);
+  uint32_t *component = ARENA_ARRAY(m->arena, p->n_locations, uint32_t);
+  bool *loops = ARENA_ARRAY(m->arena, p->n_locations, bool);
+  for (uint32_t k = 0; k < p->n_edges; k++)
+    to[k] = atomic_continues(p, edge[k]) ? edge[k]->to : edge[k]->from;
+  const struct cut_graph graph = {p->n_locations, ir_edges_first(m->arena, p), to};
+  cut_graph(m->arena, &graph, CUT_NONE, component);
+  for (uint32_t k = 0; k < p->n_edges; k++) {
+    const struct ir_edge *e = edge[k];
+    loops[e->from] |= atomic_continues(p, e) && !(e->flags & IR_ENDS) &&
+                      component[e->from] == component[e->to] &&
+                      !(p->location[e->from].flags & IR_IN_DSTEP);
+  }
+  return spread_back(m->arena, p, loops);
+}
+
+static bool may_be_rendezvous(const struct ir_model *m, const struct ir_edge *e) {
+  if (e->operation == NULL)
+    return false;
+  const struct ir_expr *c = e->operation->channel;
+  bool any = false;
+  int32_t number = 0;
+  for (uint32_t i = 0; i < m->n_channels; i++) {
+    if (m->channel[i]->owner == NULL && c->kind == IR_CONST && ++number == c->value)
+      return m->channel[i]->capacity == 0;
+    any |= m->channel[i]->capacity == 0;
+  }
+  return any;
+}
+
+/* True where a sequence may take part in a rendezvous. */
+static bool *may_meet(const struct ir_model *m, const struct ir_process *p) {
+  bool *meets = ARENA_ARRAY(m->arena, p->n_locations, bool);
+  for (uint32_t k = 0; k < p->n_edges; k++)
+    meets[p->edge[k].from] |= may_be_rendezvous(m, &p->edge[k]);
+  return spread_back(m->arena, p, meets);
+}
+
+const bool *atomic_may_approach(const struct ir_model *m, const struct ir_process *p) {
+  const bool *meets = may_meet(m, p);
+  bool *approaches = ARENA_ARRAY(m->arena, p->n_locations, bool);
+  for (uint32_t k = 0; k < p->n_edges; k++)
+    approaches[p->edge[k].from] |= meets[p->edge[k].to];
+  return spread_back(m->arena, p, approaches);
+}
+
+const bool **atomic_may_never_end(const struct ir_model *m) {
+  const bool **endless = ARENA_ARRAY(m->arena, m->n_processes, const bool *);
+  bool **meets = ARENA_ARRAY(m->arena, m->n_processes, bool *);
+  bool receivers = false; /* one may loop, or pass control on */
+  for (uint32_t i = 0; i < m->n_processes; i++) {
+    const struct ir_process *p = m->process[i];
+    endless[i] = atomic_may_loop(m, p);
+    meets[i] = may_meet(m, p);
+    for (uint32_t k = 0; k < p->n_edges; k++) {
+      const struct ir_edge *e = &p->edge[k];
+      receivers |= may_be_rendezvous(m, e) && !e->operation->is_send &&
+                   atomic_continues(p, e) && (endless[i][e->to] || meets[i][e->to]);
+    }
+  }
+  for (uint32_t i = 0; receivers && i < m->n_processes; i++) {
+    for (uint32_t l = 0; l < m->process[i]->n_locations; l++)
+      meets[i][l] |= endless[i][l];
+    endless[i] = meets[i];
+  }
+  return endless;
+}

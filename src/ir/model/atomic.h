@@ -1,0 +1,26 @@
+/* atomic.h - what a process may do before it gives up control, judged by its control graph.
+ *
+ * An atomic sequence that runs forever has no successor state, so reductions must not assume
+ * that an executable step leads anywhere. Results are arrays by location, in the model's arena.
+ */
+#ifndef CAIRN_IR_MODEL_ATOMIC_H
+#define CAIRN_IR_MODEL_ATOMIC_H
+
+#include "ir/ir.h"
+
+/* True if the process keeps control after the edge. */
+static inline bool atomic_continues(const struct ir_process *p, const struct ir_edge *e) {
+  return (e->flags & IR_KEEPS) != 0 || (p->location[e->to].flags & IR_IN_DSTEP) != 0;
+}
+
+/* True where a sequence may enter a loop that never gives up control. Loops within one d_step
+ * do not count: an endless d_step is a model error. */
+const bool *atomic_may_loop(const struct ir_model *, const struct ir_process *);
+
+/* By template: the same, or the sequence may hand control to receivers that keep it forever. */
+const bool **atomic_may_never_end(const struct ir_model *);
+
+/* True where a sequence may end at a location from which a rendezvous is possible. */
+const bool *atomic_may_approach(const struct ir_model *, const struct ir_process *);
+
+#endif

@@ -1,0 +1,63 @@
+/* assume.c - observed values as sets, and observed pairs as a table.
+ *
+ * With them going backward leaves out more states than those that cannot be reached for
+ * certain: all that a pilot's observations do not allow, and those that are reached through
+ * such states only. Whoever searches has to see to it that there is none
+ * (driver/methods/pilot.h).
+ */
+#include "ir/values/pairs.h"
+
+#include "base/bits.h"
+#include "ts/observed.h"
+
+const struct values *bounds_assumed(const struct observed *observed,
+                                    const struct ts_shape *shape, struct arena *arena) {
+  struct values *all = ARENA_ARRAY(arena, shape->n_slots + (size_t)1, struct values);
+  for (uint32_t slot = 0; slot < shape->n_slots; slot++) {
+    const struct observed_values had = observed_values(observed, slot);
+    all[slot] = had.n == 0 ? values_between(had.low, had.high) : values_none();
+    for (uint32_t i = 0; i < had.n; i++) {
+      const struct values one = values_one(had.at[i]);
+      values_unite(&all[slot], &one);
+    }
+  }
+  return all;
+}
+
+/* Places in the list of observed values, as the table numbers them. */
+static uint64_t indices(const struct pairs *p, uint32_t number,
+                        const struct observed_values *had, uint64_t places) {
+  uint64_t bits = 0;
+  for (; places != 0; places &= places - 1) {
+    const uint32_t index = pairs_index(p, number, had->at[__builtin_ctzll(places)]);
+    bits |= index < PAIRS_VALUES ? UINT64_C(1) << index : 0;
+  }
+  return bits;
+}
+
+/* What goes with each value of slot number `a`, of number `b`. */
+static void fill(struct pairs *p, const struct observed *observed, uint32_t a, uint32_t b) {
+  const struct observed_values mine = observed_values(observed, p->slot[a]);
+  const struct observed_values other = observed_values(observed, p->slot[b]);
+  if (mine.n == 0 || other.n == 0) {
+    for (uint32_t i = 0; i < p->n_values[a]; i++)
+      pairs_put(p, pairs_row(p, a, i), b,
+                a == b ? UINT64_C(1) << i : bits_lowest(p->n_values[b]));
+    return;
+  }
+  for (uint32_t i = 0; i < mine.n; i++) {
+    const uint32_t index = pairs_index(p, a, mine.at[i]);
+    if (index < PAIRS_VALUES)
+      pairs_put(p, pairs_row(p, a, index), b,
+                indices(p, b, &other, observed_with(observed, p->slot[a], i, p->slot[b])));
+  }
+}
+
+const struct pairs *pairs_assumed(const struct ir_model *m, const struct ts_shape *shape,
+                                  const struct bounds *bounds, const bool *looked) {
+  struct pairs *p = pairs_open(m, shape, bounds, looked);
+  for (uint32_t a = 0; p != NULL && a < p->n; a++)
+    for (uint32_t b = 0; b < p->n; b++)
+      fill(p, m->assumed, a, b);
+  return p;
+}

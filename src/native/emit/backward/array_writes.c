@@ -1,0 +1,237 @@
+/* array_writes.c - elements of one array of which an action writes several.
+ *
+ * Which element an index names is known only when the C code runs. That two of them are the
+ * same, or are not, mostly follows from their texts: of `a[i] = a[i + 1]` it is never the same
+ * element, whatever i is. Where it does not follow, it is decided while the code is printed,
+ * and what follows is printed for both cases, one after the other; each begins with a test that
+ * leaves it where it is the other one. In every case it is known of all changed elements of an
+ * array that no two of them are the same.
+ *
+ * An index is taken as a sum of parts with factors, of 32 bits as all that is worked out.
+ */
+#include "native/emit/backward/predecessors.h"
+
+#include <stdio.h>
+
+enum { MOST_PARTS = 16, MOST_DEPTH = 64 };
+
+struct sum {
+  struct {
+    const struct ir_expr *expr;
+    uint32_t factor;
+  } part[MOST_PARTS];
+  uint32_t n, constant;
+  bool is_too_long;
+};
+
+/* ---- parts of expressions ---------------------------------------------------------------- */
+
+static bool is_of(const struct ir_expr *e, const void *variable) {
+  return (e->kind == IR_VARIABLE || e->kind == IR_ELEMENT) && e->variable == variable;
+}
+
+bool before_mentions(const struct ir_expr *e, const struct ir_variable *v) {
+  return ir_any_part(e, is_of, v);
+}
+
+static bool is_at(const struct ir_expr *e, const void *unused) {
+  (void)unused;
+  return e->kind == IR_AT;
+}
+
+bool before_asks_where(const struct ir_expr *e) {
+  return ir_any_part(e, is_at, NULL);
+}
+
+/* Whether both have the same value in each state, by their texts. */
+static bool is_same(const struct ir_expr *a, const struct ir_expr *b, uint32_t depth) {
+  if (a == NULL || b == NULL)
+    return a == b;
+  if (a->kind != b->kind || a->kind > IR_COND || depth == MOST_DEPTH)
+    return false;
+  switch (a->kind) {
+  case IR_CONST:
+    return a->value == b->value;
+  case IR_AT:
+    return a->process == b->process && a->location == b->location;
+  case IR_COUNT:
+    return a->channel == b->channel;
+  case IR_VARIABLE:
+  case IR_ELEMENT:
+    if (a->variable != b->variable)
+      return false;
+    break;
+  default:
+    break;
+  }
+  return is_same(a->a, b->a, depth + 1) && is_same(a->b, b->b, depth + 1) &&
+         is_same(ir_third(a), ir_third(b), depth + 1);
+}
+
+/* ---- sums -------------------------------------------------------------------------------- */
+
+static void add_part(struct sum *sum, const struct ir_expr *e, uint32_t factor) {
+  for (uint32_t i = 0; i < sum->n; i++)
+    if (is_same(sum->part[i].expr, e, 0)) {
+      sum->part[i].factor += factor;
+      return;
+    }
+  if (sum->n == MOST_PARTS) {
+    sum->is_too_long = true;
+    return;
+  }
+  sum->part[sum->n].expr = e;
+  sum->part[sum->n++].factor = factor;
+}
+
+static void add_to(struct sum *sum, const struct ir_expr *e, uint32_t factor, uint32_t depth) {
+  if (depth == MOST_DEPTH) {
+    sum->is_too_long = true;
+    return;
+  }
+  switch (e->kind) {
+  case IR_CONST:
+    sum->constant += factor * (uint32_t)e->value;
+    return;
+  case IR_NEG:
+    add_to(sum, e->a, 0 - factor, depth + 1);
+    return;
+  case IR_ADD:
+  case IR_SUB:
+    add_to(sum, e->a, factor, depth + 1);
+    add_to(sum, e->b, e->kind == IR_ADD ? factor : 0 - factor, depth + 1);
+    return;
+  case IR_MUL:
+    if (e->a->kind == IR_CONST)
+      add_to(sum, e->b, factor * (uint32_t)e->a->value, depth + 1);
+    else if (e->b->kind == IR_CONST)
+      add_to(sum, e->a, factor * (uint32_t)e->b->value, depth + 1);
+    else
+      add_part(sum, e, factor);
+    return;
+  default:
+    add_part(sum, e, factor);
+    return;
+  }
+}
+
+/* How a sum is to 0. */
+static enum before_relation to_zero(const struct sum *sum) {
+  if (sum->is_too_long)
+    return BEFORE_UNKNOWN;
+  for (uint32_t i = 0; i < sum->n; i++)
+    if (sum->part[i].factor != 0)
+      return BEFORE_UNKNOWN;
+  return sum->constant == 0 ? BEFORE_SAME : BEFORE_DIFFERENT;
+}
+
+/* How the changed slot is to the element of this number, or with this index. */
+static enum before_relation relate(const struct before_slot *c, const struct ir_variable *v,
+                                   const struct ir_expr *index, uint32_t element) {
+  struct sum sum = {.constant = index == NULL ? element : 0};
+  if (c->array != NULL && c->expr == NULL)
+    return BEFORE_UNKNOWN;
+  if (index != NULL)
+    add_to(&sum, index, 1, 0);
+  if (c->array != NULL)
+    add_to(&sum, c->expr, UINT32_MAX, 0);
+  else
+    sum.constant -= c->slot - v->first_slot;
+  const enum before_relation relation = to_zero(&sum);
+  if (relation != BEFORE_UNKNOWN || (c->array == NULL) == (index == NULL))
+    return relation;
+  const struct ir_range r = ir_range(index != NULL ? index : c->expr);
+  const int64_t one = index != NULL ? (int64_t)c->slot - v->first_slot : element;
+  return one < r.low || one > r.high ? BEFORE_DIFFERENT : BEFORE_UNKNOWN;
+}
+
+enum before_relation before_relate(const struct before_slot *c, const struct ir_expr *e) {
+  return relate(c, e->variable, e->kind == IR_ELEMENT ? e->a : NULL, 0);
+}
+
+/* ---- cases ------------------------------------------------------------------------------- */
+
+/* Decides whether two C expressions are the same, which the code then tests. */
+static bool decide(struct before *b, const char *one, const char *other) {
+  if (b->decided == BEFORE_DECISIONS) {
+    b->fails = true;
+    return false;
+  }
+  if (b->decided == b->n_decisions)
+    b->decision[b->n_decisions++] = false;
+  const bool is_same_one = b->decision[b->decided++];
+  before_reject(b, "%s %s %s", one, is_same_one ? "!=" : "==", other);
+  return is_same_one;
+}
+
+bool before_next_case(struct before *b) {
+  uint32_t n = b->decided;
+  while (n > 0 && b->decision[n - 1])
+    n--;
+  b->n_decisions = n;
+  if (n == 0)
+    return false;
+  b->decision[n - 1] = true;
+  return true;
+}
+
+static void print_number(char text[16], bool is_constant, uint32_t number) {
+  if (is_constant)
+    snprintf(text, 16, "%u", number);
+  else
+    snprintf(text, 16, "i%u", number);
+}
+
+struct before_slot *before_same(struct before *b, const struct ir_variable *v,
+                                const struct ir_expr *index, uint32_t element) {
+  char mine[16], other[16];
+  uint32_t n_unknown = 0;
+  print_number(mine, index == NULL, element);
+  for (uint32_t i = 0; i < b->changed.n && !b->fails; i++) {
+    struct before_slot *c = &b->changed.at[i];
+    if (c->slot < v->first_slot || c->slot >= v->first_slot + v->length)
+      continue;
+    n_unknown += c->array != NULL;
+    print_number(other, c->array == NULL,
+                 c->array == NULL ? c->slot - v->first_slot : c->index);
+    const enum before_relation relation = relate(c, v, index, element);
+    if (relation == BEFORE_SAME || (relation == BEFORE_UNKNOWN && decide(b, mine, other)))
+      return c;
+  }
+  b->fails |= n_unknown >= BEFORE_UNKNOWN_ELEMENTS;
+  return NULL;
+}
+
+/* ---- what was read ------------------------------------------------------------------------
+ */
+
+struct element {
+  const struct ir_variable *variable;
+  uint32_t at;
+};
+
+static bool may_read(const struct ir_expr *e, const void *context) {
+  const struct element *one = context;
+  if (!is_of(e, one->variable))
+    return false;
+  const struct ir_range r = e->kind == IR_ELEMENT ? ir_range(e->a) : (struct ir_range){0, 0};
+  return (int64_t)one->at >= r.low && (int64_t)one->at <= r.high;
+}
+
+/* Whether a step has the value of the element in some expression. */
+static bool step_reads(const struct small_step *s, const struct element *one) {
+  if (s->kind == SMALL_STORE)
+    return s->expr->kind == IR_ELEMENT && ir_any_part(s->expr->a, may_read, one);
+  for (uint32_t i = 0; s->kind == SMALL_OPERATE && i < s->operation->n_values; i++)
+    if (ir_any_part(s->operation->value[i], may_read, one))
+      return true;
+  return ir_any_part(s->expr, may_read, one);
+}
+
+bool before_was_read(const struct before *b, const struct ir_variable *v, uint32_t element) {
+  const struct element one = {v, element};
+  for (uint32_t k = b->step + 1; b->loops > 0 && k <= b->looped; k++)
+    if (step_reads(&b->steps->at[k - 1], &one))
+      return true;
+  return false;
+}

@@ -1,0 +1,129 @@
+/* dispatch.c - the functions of the door that call those of the actions (predecessors.c).
+ *
+ * To count, actions are asked by where their first process came to. To list, the caller names
+ * one.
+ */
+#include "native/emit/backward/predecessors.h"
+
+#include <stdio.h>
+
+void before_head(struct before *b) {
+  struct emit *e = b->e;
+  if (b->lists)
+    emit_line(e, "\nstatic uint32_t list_compiled(const uint8_t *s, uint32_t action, const "
+                 "struct ts_lister *to) {");
+  else
+    emit_line(e, "\nstatic uint32_t n_compiled(const struct ts *ts, const uint8_t *s, uint32_t "
+                 "length) {");
+  e->depth = 1;
+  emit_begin_event(e);
+  emit_line(e, "uint64_t n = 0;");
+}
+
+void before_tail(struct before *b) {
+  emit_line(b->e, "return n < TS_NONE ? (uint32_t)n : TS_NONE;");
+  b->e->depth = 0;
+  emit_line(b->e, "}");
+}
+
+struct before_text before_call(const struct before *b, uint32_t number) {
+  struct before_text text;
+  snprintf(text.at, sizeof text.at,
+           b->lists ? "n = n ? n : rows_%u(s, to);" : "n += before_%u(s);", number);
+  return text;
+}
+
+/* ---- models without instances ---------------------------------------------------------- */
+
+static bool is_committed(const struct ir_process *p, uint32_t location) {
+  return p->location[location].flags & IR_COMMITTED;
+}
+
+/* How many processes are at committed locations, if any ever is. */
+static bool count_committed(struct before *b) {
+  const struct ir_model *m = b->u->model;
+  bool any = false;
+  for (uint32_t p = 0; p < m->n_processes; p++) {
+    const struct ir_process *process = m->process[p];
+    for (uint32_t l = 0; !process->is_property && l < process->n_locations; l++) {
+      if (!is_committed(process, l))
+        continue;
+      if (!any)
+        emit_line(b->e, "uint32_t committed = 0;");
+      any = true;
+      emit_line(b->e, "committed += %s == %u;", before_cell_of(b, process->location_slot).at,
+                l);
+    }
+  }
+  return any;
+}
+
+/* Calls the function of an action, where the others allow that it was the last one. */
+static void call(struct before *b, uint32_t action, bool committed) {
+  const struct ir_action *a = &b->u->actions->at[action];
+  uint32_t n = 0;
+  char other[96] = "", alone[48] = "";
+  for (uint32_t i = 0; i < a->n_moves; i++)
+    n += is_committed(a->move[i].process, a->move[i].edge->to);
+  if (a->n_moves == 2)
+    snprintf(other, sizeof other, "if (%.48s == %u) ",
+             before_cell_of(b, a->move[1].process->location_slot).at, a->move[1].edge->to);
+  if (committed && !is_committed(a->move->process, a->move->edge->from)) {
+    if (a->n_moves == 2 && is_committed(a->move[1].process, a->move[1].edge->from))
+      return;
+    snprintf(alone, sizeof alone, "if (committed == %u) ", n);
+  }
+  emit_line(b->e, "%s%s%s", other, alone, before_call(b, action).at);
+}
+
+static void print_process(struct before *b, const struct ir_process *p, bool committed) {
+  const struct undo *u = b->u;
+  const uint32_t *start = &u->start[u->first[p->index]];
+  emit_line(b->e, "switch (%s) {", before_cell_of(b, p->location_slot).at);
+  for (uint32_t l = 0; l < p->n_locations; l++) {
+    bool any = false;
+    for (uint32_t i = start[l]; i < start[l + 1]; i++) {
+      if (!u->compiled[u->order[i]])
+        continue;
+      if (!any)
+        emit_line(b->e, "case %u:", l);
+      any = true;
+      b->e->depth++;
+      call(b, u->order[i], committed);
+      b->e->depth--;
+    }
+    if (any)
+      emit_line(b->e, "  break;");
+  }
+  emit_line(b->e, "}");
+}
+
+static void print_lists(struct before *b) {
+  b->lists = true;
+  before_head(b);
+  const bool committed = count_committed(b);
+  emit_line(b->e, "switch (action) {");
+  for (uint32_t i = 0; i < b->u->actions->n; i++)
+    if (b->u->compiled[i]) {
+      emit_line(b->e, "case %u:", i);
+      call(b, i, committed);
+      emit_line(b->e, "break;");
+    }
+  emit_line(b->e, "}");
+  before_tail(b);
+}
+
+void emit_before(struct emit *e, struct undo *u) {
+  const struct ir_model *m = u->model;
+  struct before b = before_open_model(e, u);
+  for (uint32_t i = 0; i < u->actions->n; i++)
+    u->compiled[i] = before_print(&b, &u->actions->at[i], &u->steps[i], i, i);
+  before_head(&b);
+  const bool committed = count_committed(&b);
+  for (uint32_t p = 0; p < m->n_processes; p++)
+    if (!m->process[p]->is_property)
+      print_process(&b, m->process[p], committed);
+  before_tail(&b);
+  if (u->lists)
+    print_lists(&b);
+}

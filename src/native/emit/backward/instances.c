@@ -1,0 +1,192 @@
+/* instances.c - how many states are before one, in models with instances, as C code.
+ *
+ * The model was taken apart (ir/values/flatten.h), and its events are lists of steps
+ * (ir/backward/paths.h). So each is printed as an action of DVE is (predecessors.c). Variables
+ * are named by where they are in the state, for their owners are places of processes here.
+ * Whether somebody lives there, and where he is, is asked before a function is called.
+ *
+ * Of an action of which not all events are printed ir/backward/predecessors.c counts all; and
+ * it counts all events that begin as one of these may.
+ */
+#include "native/emit/backward/predecessors.h"
+
+#include "ir/backward/paths.h"
+
+#include <stdio.h>
+
+/* What all actions take together, at most: bytes of code, and steps. */
+enum { ALL_ROOM = 1 << 20, ALL_STEPS = 1 << 16 };
+
+struct printing {
+  struct before *b;
+  struct undo *u;
+  struct undo_ways *ways;   /* by action */
+  uint32_t *number;         /* by action: of its first function */
+  const uint32_t *together; /* by action */
+  bool *is_out;             /* by action, of one for those together */
+};
+
+/* ---- which actions ----------------------------------------------------------------------- */
+
+/* What is counted together is either compiled or not. */
+static void settle(struct printing *p) {
+  const uint32_t n = p->u->actions->n;
+  for (uint32_t i = 0; i < n; i++)
+    p->is_out[p->together[i]] |= !p->u->compiled[i];
+  for (uint32_t i = 0; i < n; i++)
+    p->u->compiled[i] = !p->is_out[p->together[i]];
+}
+
+static void find_ways(struct printing *p) {
+  uint32_t steps = 0;
+  for (uint32_t i = 0; i < p->u->actions->n; i++) {
+    if (steps < ALL_STEPS)
+      p->ways[i] = undo_ways(p->u, i);
+    for (uint32_t k = 0; k < p->ways[i].way.n; k++)
+      steps += p->ways[i].way.at[k].steps.n;
+    p->u->compiled[i] = p->ways[i].are_all;
+  }
+  settle(p);
+}
+
+static void print_ways(struct printing *p) {
+  const size_t begin = p->b->e->out->length;
+  uint32_t number = 0;
+  for (uint32_t i = 0; i < p->u->actions->n; i++) {
+    const struct undo_ways *ways = &p->ways[i];
+    p->number[i] = number;
+    for (uint32_t k = 0; k < ways->way.n && p->u->compiled[i]; k++) {
+      const struct undo_way *way = &ways->way.at[k];
+      p->u->compiled[i] = p->b->e->out->length - begin < (size_t)ALL_ROOM << p->u->lists &&
+                          before_print(p->b, &way->action, &way->steps, way->first, number++);
+    }
+  }
+  settle(p);
+}
+
+/* ---- calling them ------------------------------------------------------------------------ */
+
+/* Whether the process is there, as a condition in C; "": always. */
+static struct before_text lives(const struct printing *p, uint32_t process) {
+  const struct ir_model *m = p->u->model;
+  const struct apart_seat *seat = &p->u->seats->apart->seat[process];
+  const uint32_t tag = m->slot[seat->number].tag_slot;
+  struct before_text text = {""};
+  int n = 0;
+  if (m->live_varies)
+    n = snprintf(text.at, sizeof text.at, "s[%u] > %u && ", m->live_offset, seat->number);
+  if (tag != TS_NONE)
+    snprintf(text.at + n, sizeof text.at - (size_t)n, "%.40s == %u && ",
+             before_cell_of(p->b, tag).at, seat->seat->process->index + 1);
+  return text;
+}
+
+static void call(const struct printing *p, const struct ir_process *last,
+                 const struct undo_way *way, uint32_t number) {
+  struct text *out = p->b->e->out;
+  text_puts(out, "    if (");
+  for (uint32_t i = 0; i < way->action.n_moves; i++) {
+    const struct ir_move *move = &way->action.move[i];
+    if (move->edge->flags & IR_ENDS)
+      text_printf(out, "s[%u] == %u && ", p->u->model->live_offset, move->number);
+    else if (move->process != last)
+      text_printf(out, "%s%s == %u && ", lives(p, move->process->index).at,
+                  before_cell_of(p->b, move->process->location_slot).at, move->edge->to);
+  }
+  text_printf(out, "1) %s\n", before_call(p->b, number).at);
+}
+
+static bool has_functions(const struct printing *p, uint32_t action) {
+  return p->u->compiled[action] && p->ways[action].way.n > 0;
+}
+
+static void print_location(const struct printing *p, const struct ir_process *process,
+                           uint32_t location) {
+  const struct undo *u = p->u;
+  const uint32_t *start = &u->start[u->first[process->index] + location];
+  bool any = false;
+  for (uint32_t i = start[0]; i < start[1]; i++) {
+    const uint32_t action = u->order[i];
+    if (!has_functions(p, action))
+      continue;
+    if (!any)
+      emit_line(p->b->e, "case %u:", location);
+    any = true;
+    for (uint32_t k = 0; k < p->ways[action].way.n; k++)
+      call(p, process, &p->ways[action].way.at[k], p->number[action] + k);
+  }
+  if (any)
+    emit_line(p->b->e, "  break;");
+}
+
+/* Where the last step was its end. */
+static void print_ends(const struct printing *p, const struct ir_process *process) {
+  const struct undo *u = p->u;
+  const uint32_t *start = &u->start[u->first[process->index] + process->n_locations];
+  for (uint32_t i = start[0]; i < start[1]; i++)
+    for (uint32_t k = 0; has_functions(p, u->order[i]) && k < p->ways[u->order[i]].way.n; k++)
+      call(p, process, &p->ways[u->order[i]].way.at[k], p->number[u->order[i]] + k);
+}
+
+static void print_process(const struct printing *p, const struct ir_process *process) {
+  const struct undo *u = p->u;
+  const uint32_t *start = &u->start[u->first[process->index]];
+  bool any = false;
+  print_ends(p, process);
+  for (uint32_t i = start[0]; i < start[process->n_locations]; i++)
+    any |= has_functions(p, u->order[i]);
+  if (!any)
+    return;
+  emit_line(p->b->e, "if (%s1) {", lives(p, process->index).at);
+  emit_line(p->b->e, "switch (%s) {", before_cell_of(p->b, process->location_slot).at);
+  for (uint32_t l = 0; l < process->n_locations; l++)
+    print_location(p, process, l);
+  emit_line(p->b->e, "default:\n    break;\n  }");
+  emit_line(p->b->e, "if (n >= TS_NONE) return TS_NONE;");
+  emit_line(p->b->e, "}");
+}
+
+static void print_lists(const struct printing *p) {
+  p->b->lists = true;
+  before_head(p->b);
+  emit_line(p->b->e, "switch (action) {");
+  for (uint32_t i = 0; i < p->u->actions->n; i++) {
+    if (!has_functions(p, i))
+      continue;
+    emit_line(p->b->e, "case %u:", i);
+    for (uint32_t k = 0; k < p->ways[i].way.n; k++)
+      call(p, p->u->actions->at[i].move->process, &p->ways[i].way.at[k], p->number[i] + k);
+    emit_line(p->b->e, "  break;");
+  }
+  emit_line(p->b->e, "}");
+  before_tail(p->b);
+}
+
+void emit_before_seats(struct emit *e, struct undo *u) {
+  struct before b = before_open_model(e, u);
+  const struct ir_model *const whole = e->model;
+  const uint32_t n = u->actions->n;
+  uint32_t *together = ARENA_ARRAY(e->arena, n + (size_t)1, uint32_t);
+  struct printing p = {.b = &b,
+                       .u = u,
+                       .ways = ARENA_ARRAY(e->arena, n + (size_t)1, struct undo_ways),
+                       .number = ARENA_ARRAY(e->arena, n + (size_t)1, uint32_t),
+                       .together = together,
+                       .is_out = ARENA_ARRAY(e->arena, n + (size_t)1, bool)};
+  e->model = u->model;
+  e->has_frames = false;
+  e->by_offset = true;
+  undo_ways_together(u, together);
+  find_ways(&p);
+  print_ways(&p);
+  before_head(&b);
+  for (uint32_t i = 0; i < u->model->n_processes; i++)
+    if (!u->model->process[i]->is_property)
+      print_process(&p, u->model->process[i]);
+  before_tail(&b);
+  if (u->lists)
+    print_lists(&p);
+  e->model = whole;
+  e->has_frames = true;
+  e->by_offset = false;
+}

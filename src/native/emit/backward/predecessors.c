@@ -1,0 +1,314 @@
+/* predecessors.c - the states that an action may have led from, as C code.
+ *
+ * What ir/backward/predecessors.c does with each state is done here once, as far as the text of
+ * the action says it: which slots an action has overwritten, which of these are solved for, and
+ * in which order the rest is tried. One C function for each action is left, with a loop for
+ * each hole that something depends on; other holes only multiply. What two slots cannot have
+ * together is looked up as a word of 64 bits for all values of a hole at once. Nothing is fired
+ * forward: what the code has undone leads there, and where working something out could be a
+ * model error, that is tested.
+ *
+ * An action that is not taken here (an index that is an element of its own array, what grows
+ * too large) is left to predecessors.c. Counts of both are the same, where both can tell one.
+ *
+ * Where lists are compiled, each action has a second function. It is printed in the same way,
+ * but has a loop for every hole, and hands on each row.
+ */
+#include "native/emit/backward/predecessors.h"
+
+#include <stdio.h>
+
+/* ---- steps
+ * ----------------------------------------------------------------------------------- */
+
+static void see(struct before *b, const struct small_step *step, const char *cell, bool copy) {
+  struct before_temporary *t = &b->temporary[step->temporary];
+  t->seen = true;
+  t->type = step->expr->variable->type;
+  if (copy) {
+    const uint32_t name = b->names++;
+    emit_line(b->e, "const int32_t v%u = %s;", name, cell);
+    snprintf(t->text, sizeof t->text, "v%u", name);
+  } else {
+    snprintf(t->text, sizeof t->text, "%.31s", cell);
+  }
+}
+
+/* What was stored in a changed slot is seen, and it is a hole again. */
+static void store_again(struct before *b, const struct small_step *step,
+                        struct before_slot *at) {
+  if (at->is_hole)
+    return;
+  b->fails |= at->loops != b->loops; /* the next turn would read what this one writes */
+  see(b, step, before_cell(b, at).at, true);
+  at->is_hole = true;
+  at->is_constant = at->is_bounded = at->checked = false;
+}
+
+static void store_slot(struct before *b, const struct small_step *step, uint32_t slot) {
+  const struct ir_variable *v = step->expr->variable;
+  struct before_slot *at = before_same(b, v, NULL, slot - v->first_slot);
+  if (b->fails || b->over)
+    return;
+  if (at != NULL) {
+    at->slot = slot;
+    at->array = NULL;
+    store_again(b, step, at);
+    return;
+  }
+  /* Its array is in the row: the next turn would read what this one leaves there. */
+  b->fails |= before_is_written(b, slot) && before_was_read(b, v, slot - v->first_slot);
+  const struct before from_state = {.e = b->e, .in = {.work = "s"}};
+  see(b, step, before_cell_of(&from_state, slot).at, false);
+  before_bring(b, v);
+  before_change(b, slot);
+}
+
+/* The C variable i%u with the index, of that number. */
+static uint32_t print_index(struct before *b, const struct ir_expr *target) {
+  const uint32_t name = b->names++;
+  char head[40];
+  const size_t from = b->e->expr.length;
+  emit_index(b->e, &b->in, target);
+  snprintf(head, sizeof head, "const uint32_t i%u = (uint32_t)(", name);
+  emit_statement(b->e, head, from, ");");
+  return name;
+}
+
+static void store_element(struct before *b, const struct small_step *step) {
+  const struct ir_expr *target = step->expr;
+  const struct ir_variable *v = target->variable;
+  if (before_mentions(target->a, v) || v->length > BEFORE_ELEMENTS) {
+    b->fails = true;
+    return;
+  }
+  before_each(b, target->a);
+  if (b->over || b->fails)
+    return;
+  const uint32_t name = print_index(b, target);
+  struct before_slot *at = before_same(b, v, target->a, name);
+  if (b->fails || b->over)
+    return;
+  if (at != NULL) {
+    at->expr = target->a;
+    store_again(b, step, at);
+    return;
+  }
+  /* It may be another element in the next turn, where the row has what this one leaves. */
+  b->fails |= before_is_written(b, v->first_slot) &&
+              b->loops > b->brought[b->e->shape->slot[v->first_slot].variable];
+  const struct before from_state = {.e = b->e, .in = {.work = "s"}};
+  at = before_change(b, v->first_slot);
+  at->array = v;
+  at->index = name;
+  at->expr = target->a;
+  see(b, step, before_cell(&from_state, at).at, true);
+  before_bring(b, v);
+}
+
+static void undo_store(struct before *b, const struct small_step *step) {
+  const struct ir_expr *target = step->expr;
+  const struct ir_variable *v = target->variable;
+  for (uint32_t i = 0; i < b->changed.n; i++)
+    if (before_mentions(b->changed.at[i].expr, v))
+      b->changed.at[i].expr = NULL;
+  const struct ir_range r =
+      target->kind == IR_ELEMENT ? ir_range(target->a) : (struct ir_range){0, 0};
+  if (r.low != r.high)
+    store_element(b, step);
+  else if (r.low >= 0 && r.low < (int64_t)v->length)
+    store_slot(b, step, v->first_slot + (uint32_t)r.low);
+  else
+    b->over = true;
+}
+
+static void undo_work_out(struct before *b, const struct small_step *step) {
+  const struct before_temporary *t = &b->temporary[step->temporary];
+  if (!t->seen) {
+    if (!small_steps_may_fail(step->expr))
+      return;
+    before_each(b, step->expr);
+    if (b->over || b->fails)
+      return;
+    char name[32];
+    emit_spill_operand(b->e, &b->in, step->expr, name, sizeof name);
+    emit_line(b->e, "(void)%s;", name);
+    return;
+  }
+  const uint32_t bits = ir_type_bits(t->type), own = ir_type_bits(step->type);
+  bool certain;
+  while (!b->over && !b->fails && before_hole_in(b, step->expr, &certain) != NULL) {
+    const uint32_t solved = before_solve(b, step->expr, t->text, own < bits ? own : bits);
+    if (solved == bits || (solved == 0 && before_invert(b, step->expr, step->type, t)))
+      return;
+    if (solved == 0)
+      before_each_of_one(b, step->expr);
+  }
+  if (!b->over && !b->fails)
+    before_compare(b, step->expr, step->type, t->type, t->text);
+}
+
+static void undo_move(struct before *b, const struct small_step *step) {
+  if (step->edge->from == step->edge->to)
+    return;
+  for (uint32_t i = 0; i < b->changed.n; i++)
+    if (before_asks_where(b->changed.at[i].expr))
+      b->changed.at[i].expr = NULL;
+  before_constant(b, step->process->location_slot, step->edge->from);
+}
+
+static void undo_step(struct before *b, const struct small_step *step) {
+  switch (step->kind) {
+  case SMALL_WORK_OUT:
+    undo_work_out(b, step);
+    return;
+  case SMALL_STORE:
+    undo_store(b, step);
+    return;
+  case SMALL_MOVE:
+    undo_move(b, step);
+    return;
+  case SMALL_END:
+    before_end(b, step);
+    return;
+  case SMALL_PUT:
+  case SMALL_TAKE:
+  case SMALL_OPERATE:
+    before_operate(b, step);
+    return;
+  case SMALL_ASK:
+    before_ask(b, step->expr);
+    return;
+  case SMALL_SAME:
+    before_equal(b, step);
+    return;
+  default:
+    b->fails = true;
+    return;
+  }
+}
+
+/* ---- one action
+ * ------------------------------------------------------------------------------ */
+
+/* Slots that the movers alone write and that this action leaves as they are. */
+static void check_own(struct before *b) {
+  uint8_t *to = arena_alloc(b->e->arena, ts_stride(b->e->shape));
+  for (uint32_t i = 0; i < b->action->n_moves; i++)
+    ts_write(to + b->action->move[i].process->location_offset,
+             b->action->move[i].process->location_bytes, b->action->move[i].edge->to);
+  for (uint32_t i = 0; i < b->action->n_moves && !b->over; i++) {
+    uint32_t n;
+    const uint32_t *slot = bounds_own(b->u->bounds, b->action->move[i].process, &n);
+    for (uint32_t k = 0; k < n && !b->over; k++) {
+      const struct values *then = bounds_at(b->u->bounds, slot[k], b->from);
+      const struct values *now = bounds_at(b->u->bounds, slot[k], to);
+      const struct values both = values_both(then, now);
+      if (before_find(b, slot[k]) != NULL || values_count(&both) == values_count(now))
+        continue;
+      before_need(b, then, before_cell_of(b, slot[k]).at, before_unless(b, slot[k], NULL).at);
+    }
+  }
+}
+
+static void begin_action(struct before *b, const struct ir_action *action,
+                         const struct small_steps *steps) {
+  b->action = action;
+  b->steps = steps;
+  b->names = b->n_decisions = 0;
+  b->fails = false;
+  b->e->temps = 0;
+  for (uint32_t i = 0; i < b->action->n_moves; i++)
+    ts_write(b->from + b->action->move[i].process->location_offset,
+             b->action->move[i].process->location_bytes, b->action->move[i].edge->from);
+}
+
+/* Each message has all of its fields, and the small steps say all of it. */
+static bool is_taken(const struct before *b) {
+  return !b->steps->more && b->steps->n_temporaries <= UNDO_MOST_TEMPORARIES &&
+         b->e->shape->max_bytes <= 4096;
+}
+
+/* All of the action, as long as two indexes are the same or not as it was decided. */
+static void print_case(struct before *b) {
+  struct emit *e = b->e;
+  b->changed.n = b->part.n = b->lost.n = 0;
+  b->loops = b->decided = 0;
+  b->over = false;
+  emit_begin_event(e);
+  for (uint32_t i = 0; i < b->steps->n_temporaries; i++)
+    b->temporary[i] = (struct before_temporary){.seen = false};
+  emit_line(e, "do {");
+  e->depth++;
+  if (b->lists)
+    emit_line(e, "memcpy(row, s, STRIDE);");
+  for (b->step = b->steps->n; b->step > 0 && !b->over && !b->fails; b->step--)
+    undo_step(b, &b->steps->at[b->step - 1]);
+  if (!b->over && !b->fails)
+    check_own(b);
+  if (!b->over && !b->fails)
+    before_begin(b);
+  for (; b->loops > 0; b->loops--) {
+    e->depth--;
+    emit_line(e, "}");
+  }
+  e->depth--;
+  emit_line(e, "} while (0);");
+}
+
+static bool print_function(struct before *b, const struct ir_action *action,
+                           const struct small_steps *steps, uint32_t number) {
+  struct emit *e = b->e;
+  const size_t begin = e->out->length, expr = e->expr.length;
+  begin_action(b, action, steps);
+  if (!is_taken(b))
+    return false;
+  if (b->lists)
+    emit_line(e, "\nstatic uint32_t rows_%u(const uint8_t *s, const struct ts_lister *to) {",
+              number);
+  else
+    emit_line(e, "\nstatic uint32_t before_%u(const uint8_t *s) {", number);
+  e->depth = 1;
+  emit_line(e, "%suint8_t row[STRIDE];", b->lists ? "__attribute__((aligned(8))) " : "");
+  emit_line(e, "uint32_t n = 0;");
+  const size_t declarations = e->out->length;
+  do {
+    print_case(b);
+  } while (!b->fails && before_next_case(b));
+  emit_declare(e, declarations, "turns", "  uint32_t turns = 0;\n");
+  emit_line(e, "return n;");
+  e->depth = 0;
+  emit_line(e, "}");
+  if (!b->fails && e->out->length - begin < BEFORE_ROOM)
+    return true;
+  emit_drop(e, expr);
+  if (!e->out->failed) {
+    e->out->length = begin;
+    e->out->at[begin] = 0;
+  }
+  return false;
+}
+
+bool before_print(struct before *b, const struct ir_action *action,
+                  const struct small_steps *steps, uint32_t first, uint32_t number) {
+  b->first = first;
+  b->lists = b->u->lists;
+  const bool is_listed = !b->lists || print_function(b, action, steps, number);
+  b->lists = false;
+  return is_listed && print_function(b, action, steps, number);
+}
+
+struct before before_open_model(struct emit *e, struct undo *u) {
+  struct before b = {.e = e, .u = u, .in = emit_context("s", "row")};
+  const uint32_t n_pairs = u->pairs == NULL ? 0 : u->pairs->n;
+  u->lists = e->model->wants_lists;
+  b.from = arena_alloc(e->arena, ts_stride(e->shape));
+  b.space = ARENA_ARRAY(e->arena, e->shape->n_variables + (size_t)1, struct before_space);
+  b.brought = ARENA_ARRAY(e->arena, e->shape->n_variables + (size_t)1, uint32_t);
+  b.possible = ARENA_ARRAY(e->arena, n_pairs + (size_t)1, uint64_t);
+  b.table = ARENA_ARRAY(e->arena, (size_t)n_pairs * n_pairs + 1, uint32_t);
+  b.temporary = ARENA_ARRAY(e->arena, UNDO_MOST_TEMPORARIES, struct before_temporary);
+  e->helpers |= EMIT_BEFORE;
+  emit_escape(&b.in, 0, "(void)", "; continue;");
+  return b;
+}

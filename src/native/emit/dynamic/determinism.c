@@ -1,0 +1,24 @@
+/* determinism.c - the check that a deterministic process never has a choice.
+ *
+ * `options` counts the executable edges of the current location, including those whose events
+ * the caller skips.
+ */
+#include "native/emit/dynamic/step.h"
+
+static uint32_t fault_of(struct emit *e, const struct emit_step *s) {
+  return emit_fault(e, &s->edge->from, EMIT_FAULT, s->edge->span,
+                    arena_printf(e->arena,
+                                 "non-determinism in D_proctype %s: this statement and an "
+                                 "earlier option are both executable",
+                                 s->process->name));
+}
+
+void emit_sole_step(struct emit *e, const struct emit_context *in, const struct emit_step *s) {
+  if (s->excludes)
+    emit_check(e, in, fault_of(e, s), "options++");
+}
+
+void emit_sole_offer(struct emit *e, const struct emit_step *s) {
+  if (s->excludes)
+    emit_line(e, "if (run->partner && options++) n = stop(run, n, %uu);", fault_of(e, s));
+}

@@ -1,0 +1,3 @@
+search_sources += files(
+  'colours.c', 'fairness.c', 'ndfs.c', 'owcty.c', 'region.c', 'scc.c',
+)

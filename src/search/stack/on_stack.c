@@ -1,0 +1,139 @@
+/* on_stack.c - a stack of hashes and a table of them with linear probing.
+ *
+ * Taking out moves later entries of the same run up (Knuth, volume 3, algorithm 6.4 R), so
+ * that the table never fills with marks although every state is put in and taken out.
+ *
+ * A search goes up and down near the top of its stack, so the last few hashes are not in the
+ * table yet: most are gone before they would get there, and the place of the others has been
+ * fetched by then. An entry has the number of its state, and half of what the hash was mixed
+ * to: enough to find its place again, and to say no without a look at the hash itself.
+ */
+#include "search/stack/on_stack.h"
+
+#include "base/array.h"
+#include "ts/hash.h"
+
+enum {
+  FIRST_SLOTS = 1024,
+  LAST = 16 /* hashes that are not in the table */
+};
+
+void path_free(struct path *p) {
+  array_free(p->budget, BUDGET_OPEN, p->at, p->room * sizeof *p->at);
+  budget_free(p->budget, BUDGET_OPEN, p->slot, p->slots * sizeof *p->slot);
+  *p = (struct path){.budget = p->budget};
+}
+
+/* What a hash is mixed to, as far as the table needs it. There are at most as many slots. */
+static uint32_t tag_of(uint64_t raw) {
+  return (uint32_t)(hash_finish(raw) >> 32);
+}
+
+static uint32_t tag_in(uint64_t entry) {
+  return (uint32_t)(entry >> 32);
+}
+
+static uint64_t number_in(uint64_t entry) {
+  return (uint32_t)entry - 1;
+}
+
+static uint64_t home(const struct path *p, uint32_t tag) {
+  return tag & (p->slots - 1);
+}
+
+static uint64_t entry_of(const struct path *p, uint64_t number) {
+  return (uint64_t)tag_of(p->at[number]) << 32 | (number + 1);
+}
+
+static void put(struct path *p, uint64_t number) {
+  uint64_t entry = entry_of(p, number), i = home(p, tag_in(entry));
+  while (p->slot[i] != 0)
+    i = (i + 1) & (p->slots - 1);
+  p->slot[i] = entry;
+}
+
+static bool grow_slots(struct path *p) {
+  uint64_t slots = p->slots == 0 ? FIRST_SLOTS : 2 * p->slots;
+  uint64_t *slot = budget_alloc(p->budget, BUDGET_OPEN, slots * sizeof *slot);
+  if (slot == NULL)
+    return false;
+  budget_free(p->budget, BUDGET_OPEN, p->slot, p->slots * sizeof *slot);
+  p->slot = slot;
+  p->slots = slots;
+  for (uint64_t i = 0; i < p->n_put; i++)
+    put(p, i);
+  return true;
+}
+
+static bool grow_stack(struct path *p) {
+  uint64_t *at = NULL;
+  if (p->n <= INT32_MAX) /* half as many more can be numbered, too */
+    at = array_grow(p->budget, BUDGET_OPEN, p->at, &p->room, sizeof *at);
+  if (at == NULL)
+    return false;
+  p->at = at;
+  return true;
+}
+
+bool path_push(struct path *p, uint64_t raw) {
+  if (p->n == p->room && !grow_stack(p))
+    return false;
+  if (p->n - p->n_put == LAST) {
+    if (2 * (p->n_put + 1) > p->slots && !grow_slots(p))
+      return false;
+    put(p, p->n_put++);
+  }
+  p->at[p->n++] = raw;
+  if (p->slots > 0)
+    __builtin_prefetch(&p->slot[home(p, tag_of(raw))], 1);
+  return true;
+}
+
+static void take_out(struct path *p, uint64_t number) {
+  uint64_t entry = entry_of(p, number);
+  uint64_t mask = p->slots - 1, hole = home(p, tag_in(entry));
+  while (p->slot[hole] != entry)
+    hole = (hole + 1) & mask;
+  for (uint64_t i = (hole + 1) & mask; p->slot[i] != 0; i = (i + 1) & mask)
+    if (((i - home(p, tag_in(p->slot[i]))) & mask) >= ((i - hole) & mask)) {
+      p->slot[hole] = p->slot[i];
+      hole = i;
+    }
+  p->slot[hole] = 0;
+}
+
+void path_pop(struct path *p) {
+  p->n--;
+  if (p->n >= p->n_put)
+    return;
+  p->n_put = p->n;
+  take_out(p, p->n);
+}
+
+bool path_has_from(const struct path *p, uint64_t raw, uint64_t from) {
+  for (uint64_t i = p->n; i > p->n_put && i > from; i--)
+    if (p->at[i - 1] == raw)
+      return true;
+  if (p->n_put <= from)
+    return false;
+  uint32_t tag = tag_of(raw);
+  for (uint64_t i = home(p, tag); p->slot[i] != 0; i = (i + 1) & (p->slots - 1)) {
+    uint64_t number = number_in(p->slot[i]);
+    if (tag_in(p->slot[i]) == tag && number >= from && p->at[number] == raw)
+      return true;
+  }
+  return false;
+}
+
+bool path_pass(struct path *p, struct sink *sink) {
+  uint64_t n = p->n;
+  sink_pass(sink, &n, sizeof n);
+  for (uint64_t i = 0; i < n && sink_is_fine(sink); i++) {
+    bool reads = sink_is_read(sink);
+    uint64_t raw = reads ? 0 : p->at[i];
+    sink_pass(sink, &raw, sizeof raw);
+    if (reads && !path_push(p, raw))
+      return false;
+  }
+  return sink_is_fine(sink);
+}
