@@ -188,6 +188,12 @@ def verdict_complaints(got, truth, words, keep_going):
         return
     if verdict in ("verified", "violated") and verdict != truth["verdict"]:
         yield "%s, not %s" % (verdict, truth["verdict"])
+    if "cannot check the claims" in (got["reason"] or ""):
+        safety = truth["claims"][0]
+        stored = got["states"]["stored"]
+        if safety["verdict"] != "verified" or (not forgets and (stored > safety["stored"] if fewer else stored != safety["stored"])):
+            yield "no safety error in %s states, not: %s" % (stored, safety["message"])
+        return
     if verdict == "inconclusive" and truth["verdict"] != "inconclusive" and whole:
         yield "inconclusive without a cause, not %s" % truth["verdict"]
     if whole or (verdict == "violated" and keep_going and got["guarantee"] == "exact" and got["limit"] is None):

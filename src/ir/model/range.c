@@ -188,6 +188,12 @@ static struct wide table_range(const struct ir_variable *v) {
   return w;
 }
 
+static struct wide checked_index(const struct ir_expr *e, struct ir_range r) {
+  if (r.low >= e->value || r.high < 0)
+    return (struct wide){0, e->value - 1}; /* never gets that far */
+  return (struct wide){r.low < 0 ? 0 : r.low, r.high >= e->value ? e->value - 1 : r.high};
+}
+
 static struct wide wide_at(const struct ir_expr *e, uint32_t depth) {
   struct ir_range r, other;
   switch (e->kind) {
@@ -203,10 +209,7 @@ static struct wide wide_at(const struct ir_expr *e, uint32_t depth) {
     return (struct wide){0,
                          e->channel->capacity > INT32_MAX ? INT32_MAX : e->channel->capacity};
   case IR_CHECKED:
-    r = range_at(e->a, depth + 1);
-    if (r.low >= e->value || r.high < 0)
-      return (struct wide){0, e->value - 1}; /* never gets that far */
-    return (struct wide){r.low < 0 ? 0 : r.low, r.high >= e->value ? e->value - 1 : r.high};
+    return checked_index(e, range_at(e->a, depth + 1));
   case IR_EXCLUSIVE:
     r = range_at(e->a, depth + 1);
     return (struct wide){r.low, r.high};
