@@ -1,4 +1,5 @@
 // Two options are executable at once.
+// options: --keep-going
 // expect: violated states=9 events=10 errors=2
 byte x;
 active D_proctype A() {

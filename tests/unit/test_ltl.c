@@ -383,7 +383,7 @@ static void test_hoa_labels(void **state) {
       read_hoa(&r, HEAD "Alias: @a 0&!1 /* in /* each */ other */\nAlias: @b !(@a | 1)\n"
                         "acc-name: Buchi\nAcceptance: 1 Inf(0)\nproperties: x y\n--BODY--\n"
                         "State: 0 \"zero\" {0}\n[@a] 1\n[@b | f] 0 {0}\n"
-                        "State: [t] 1\n0\n--END--\nHOA: v1 garbage");
+                        "State: [t] 1\n0\n--END--\n");
   assert_non_null(hoa);
   const struct buchi *b = hoa->buchi;
   assert_true(b->n_states == 2 && b->n_edges == 3 && b->n_marks == 1 && b->initial == 0);
@@ -484,6 +484,7 @@ static void test_hoa_messages(void **state) {
   expect_refused(BODY "State: 0 State: 0", "this state is there twice");
   expect_refused(BODY "State: 0 --ABORT--", "gave up");
   expect_refused(BODY "State: 0", "--END-- is expected");
+  expect_refused(BODY "--END--\n" BODY "State: 0", "--END-- is expected");
 }
 
 /* The header of n pairs Fin(2i) | Inf(2i + 1), or of their sets one after the other. */

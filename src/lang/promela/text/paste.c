@@ -159,7 +159,7 @@ static void append(struct builder *b, const struct promela_token *token,
 static void elide_comma(struct builder *b, const struct promela_token *token) {
   if (!b->is_pasting || !b->has_left || !b->macro->is_variadic ||
       parameter_of(b->macro, token) != b->macro->parameters.n - 1 ||
-      token[-2].kind != PROMELA_T_COMMA)
+      b->out->at[b->out->n - 1].kind != PROMELA_T_COMMA)
     return;
   b->has_left = false;
   if (b->arguments->omits_rest)
