@@ -11,8 +11,14 @@
  * component is complete, and its states are dead.
  *
  * Any number of marks is as good as one, no state is visited twice, and a cycle is found as
- * soon as all its events were fired. With fairness components are judged when they are complete
- * (fairness.c).
+ * soon as all its events were fired.
+ *
+ * With fairness a root also accumulates the processes that move or are disabled in its
+ * component (fairness.h). That costs a second expansion, so it starts only when the component
+ * has all marks: the states that were not surveyed yet are surveyed then, and from there on
+ * each event adds its movers. A component with all goals has a weakly fair cycle. Whether it
+ * has a strongly fair one is decided whenever the number of states has doubled, and when it is
+ * complete.
  */
 #include "search/engine.h"
 
@@ -27,11 +33,14 @@
 
 #define DEAD UINT64_C(0xFFFFFFFF)
 
+/* Stored in checkpoints; format 14 has only the first two. */
+enum root_stage { ROOT_TRIVIAL, ROOT_CYCLIC, ROOT_SURVEYED };
+
 struct root {
   uint64_t number; /* of the state */
-  uint64_t marks;  /* inside of the component */
-  uint64_t enter;  /* of the event by which it was entered */
-  bool has_event;  /* inside */
+  uint64_t goals;  /* inside the component: its marks, and all goals once it is surveyed */
+  uint64_t enter;  /* of the event by which it was entered; movers only from a surveyed one */
+  uint8_t stage;   /* enum root_stage */
 };
 
 struct names {
@@ -42,12 +51,13 @@ struct scc {
   struct worker *worker;
   const struct ts *ts;
   struct frontier_listener listener;
-  uint64_t all;      /* marks */
-  struct names live; /* the store's names of states */
-  struct names path; /* their numbers */
+  uint64_t marks, goals; /* all of them; without fairness they are the same */
+  struct names live;     /* the store's names of states */
+  struct names path;     /* their numbers */
   struct root *root;
   uint64_t n_roots, roots_room;
   struct fair *fair; /* NULL: any run counts */
+  bool is_early;     /* fairness is judged before a component is complete */
   struct region region;
   uint64_t base; /* of the region: the number of its first state */
 };
@@ -72,8 +82,18 @@ static bool grow(struct scc *d) {
   return d->live.n + 1 < DEAD;
 }
 
-static uint64_t marks_of(const struct scc *d, const struct open *top, struct ts_event event) {
-  return top->row == NULL ? 0 : ts_code(d->ts)->marks(d->ts, top->row, top->length, event);
+/* Of an event of the state on top. */
+static uint64_t goals_of(const struct scc *d, const struct open *top, struct ts_event event) {
+  if (top->row == NULL)
+    return 0;
+  const uint64_t marks = ts_code(d->ts)->marks(d->ts, top->row, top->length, event);
+  if (d->root[d->n_roots - 1].stage != ROOT_SURVEYED)
+    return marks;
+  return marks | fair_movers(d->fair, top->row, top->length, event);
+}
+
+static bool has_cycle_with(const struct root *root, uint64_t goals) {
+  return root->stage != ROOT_TRIVIAL && (root->goals & goals) == goals;
 }
 
 static uint64_t number_of(const struct scc *d, uint64_t ref) {
@@ -91,13 +111,18 @@ static uint64_t region_name(void *context, uint64_t i) {
 static uint64_t region_index(void *context, uint64_t ref) {
   const struct scc *d = context;
   const uint64_t number = number_of(d, ref);
-  return number == DEAD || number < d->base ? REGION_NONE : number - d->base;
+  return number < d->base || number - d->base >= d->region.n ? REGION_NONE : number - d->base;
 }
 
-/* The states from a number on; they are all in one component. */
-static void set_region(struct scc *d, uint64_t base) {
+/* The number after the last state of a root's component. */
+static uint64_t end_of(const struct scc *d, const struct root *root) {
+  return root == &d->root[d->n_roots - 1] ? d->live.n + 1 : root[1].number;
+}
+
+/* The region becomes the live states with the numbers [base, end). */
+static void set_region(struct scc *d, uint64_t base, uint64_t end) {
   d->base = base;
-  d->region.n = d->live.n + 1 - base;
+  d->region.n = end - base;
   d->region.stopped = false;
 }
 
@@ -140,6 +165,46 @@ static bool note_cycle(struct scc *d, uint64_t start, uint64_t goals) {
   return fine || w->search->stop;
 }
 
+/* ---- fairness -------------------------------------------------------------------------- */
+
+/* Adds the goals of the states that were not surveyed, in the components from this root up,
+ * which are strongly connected together. */
+static uint64_t survey(struct scc *d, const struct root *first, uint64_t goals) {
+  set_region(d, first->number, d->live.n + 1);
+  for (const struct root *root = first; root < d->root + d->n_roots; root++)
+    if (root->stage != ROOT_SURVEYED && !d->region.stopped)
+      goals = fair_collect(d->fair, &d->region, root->number - d->base,
+                           end_of(d, root) - d->base, goals);
+  return goals;
+}
+
+/* Reports an accepting cycle of a component that has all goals, if it has a fair one. False if
+ * memory ran out. */
+static bool judge(struct scc *d, const struct root *root) {
+  struct fair_cycle cycle;
+  set_region(d, root->number, end_of(d, root));
+  if (d->fair == NULL)
+    return note_cycle(d, 0, d->marks);
+  if (search_is_decided(d->worker->search))
+    return true;
+  const bool fine = fair_judge(d->fair, &d->region, &cycle)
+                        ? note_cycle(d, cycle.start, cycle.goals)
+                        : !d->region.stopped;
+  fair_forget(d->fair, &d->region);
+  return fine || d->worker->search->stop;
+}
+
+static bool is_strong(const struct scc *d) {
+  return d->worker->search->options->fairness == SEARCH_STRONG;
+}
+
+/* If memory is short, a component just waits until it is complete. */
+static void judge_live(struct scc *d) {
+  for (uint64_t i = 0; i < d->n_roots && !d->worker->search->stop; i++)
+    if (has_cycle_with(&d->root[i], d->goals))
+      (void)judge(d, &d->root[i]);
+}
+
 /* ---- the path -----------------------------------------------------------------------------
  */
 
@@ -150,10 +215,13 @@ static bool entered(void *context, const struct open *top, const struct rows *ro
   while (!grow(d)) /* a migration changes the store and the refs of the rows */
     if (d->live.n + 1 >= DEAD || !worker_relieve(d->worker))
       return false;
+  const uint64_t stored = d->worker->figures.stored;
+  if (d->is_early && is_strong(d) && (stored & (stored - 1)) == 0)
+    judge_live(d);
+  const uint64_t enter = goals_of(d, top, rows->batch.edge[i].event);
   d->live.at[d->live.n++] = rows->ref[i];
   d->path.at[d->path.n++] = d->live.n;
-  d->root[d->n_roots++] =
-      (struct root){.number = d->live.n, .enter = marks_of(d, top, rows->batch.edge[i].event)};
+  d->root[d->n_roots++] = (struct root){.number = d->live.n, .enter = enter};
   d->worker->search->store_kind->set_bits(d->worker->store, rows->ref[i], d->live.n);
   return true;
 }
@@ -163,17 +231,19 @@ static bool join(struct scc *d, const struct open *top, const struct rows *rows,
   const uint64_t number = number_of(d, rows->ref[i]);
   if (number == DEAD)
     return true;
-  uint64_t marks = marks_of(d, top, rows->batch.edge[i].event);
+  uint64_t goals = goals_of(d, top, rows->batch.edge[i].event);
   struct root *root = &d->root[d->n_roots - 1];
-  for (; root->number > number; root--, d->n_roots--)
-    marks |= root->marks | root->enter;
-  const bool had = root->has_event && (root->marks & d->all) == d->all;
-  root->marks |= marks;
-  root->has_event = true;
-  if (had || (root->marks & d->all) != d->all || d->fair != NULL)
+  for (; root->number > number; root--)
+    goals |= root->goals | root->enter;
+  const bool had = has_cycle_with(root, d->goals);
+  goals |= root->goals;
+  const bool surveys = d->is_early && (goals & d->marks) == d->marks;
+  root->goals = surveys ? survey(d, root, goals) : goals;
+  root->stage = surveys ? ROOT_SURVEYED : ROOT_CYCLIC;
+  d->n_roots = (uint64_t)(root - d->root) + 1;
+  if (had || !has_cycle_with(root, d->goals))
     return true;
-  set_region(d, root->number);
-  return note_cycle(d, 0, d->all);
+  return (d->fair != NULL && (!d->is_early || is_strong(d))) || judge(d, root);
 }
 
 static bool found(void *context, const struct open *top, const struct open_range *range) {
@@ -188,20 +258,16 @@ static bool found(void *context, const struct open *top, const struct open_range
 static bool left(void *context, const struct open *top) {
   struct scc *d = context;
   const struct store_kind *kind = d->worker->search->store_kind;
-  const struct root root = d->root[d->n_roots - 1];
+  struct root *root = &d->root[d->n_roots - 1];
   bool fine = true;
   (void)top;
-  if (d->path.at[d->path.n - 1] == root.number) {
-    if (d->fair != NULL && root.has_event && (root.marks & d->all) == d->all) {
-      struct fair_cycle cycle;
-      set_region(d, root.number);
-      if (fair_judge(d->fair, &d->region, &cycle))
-        fine = note_cycle(d, cycle.start, cycle.goals);
-      fine = fine && !d->region.stopped;
-      fair_forget(d->fair, &d->region);
+  if (d->path.at[d->path.n - 1] == root->number) {
+    if (d->fair != NULL && has_cycle_with(root, d->marks)) {
+      root->goals = survey(d, root, root->goals);
+      fine = !has_cycle_with(root, d->goals) || judge(d, root);
     }
     d->n_roots--;
-    while (d->live.n >= root.number)
+    while (d->live.n >= root->number)
       kind->set_bits(d->worker->store, d->live.at[--d->live.n], DEAD);
   }
   d->path.n--;
@@ -232,7 +298,8 @@ static bool open_scc(struct worker *w) {
   w->engine_own = d;
   if (d == NULL)
     return false;
-  *d = (struct scc){.worker = w, .ts = s->ts, .all = bits_lowest(s->shape->n_marks)};
+  *d = (struct scc){.worker = w, .ts = s->ts, .marks = bits_lowest(s->shape->n_marks)};
+  d->goals = d->marks;
   d->listener = (struct frontier_listener){d, entered, found, left};
   d->region.context = d;
   d->region.name = region_name;
@@ -240,9 +307,14 @@ static bool open_scc(struct worker *w) {
   w->listener = &d->listener;
   if (!region_open(&d->region, w))
     return false;
-  if (s->options->fairness != SEARCH_UNFAIR)
-    d->fair = fair_open(w, s->options->fairness);
-  return s->options->fairness == SEARCH_UNFAIR || d->fair != NULL;
+  if (s->options->fairness == SEARCH_UNFAIR)
+    return true;
+  d->fair = fair_open(w, s->options->fairness);
+  if (d->fair == NULL)
+    return false;
+  d->goals = fair_goals(d->fair);
+  d->is_early = !s->options->keep_going; /* which counts one error per complete component */
+  return true;
 }
 
 static bool pass_scc(struct worker *w, struct sink *sink) {

@@ -1,0 +1,106 @@
+/* movers.c - which processes take part in an event. See movers.h. */
+#include "ts/movers.h"
+
+enum { TRACE_WORDS = 65536, MOST_STEPS = 256, ROWS = 8 };
+
+struct movers {
+  const struct ts *ts;
+  struct budget *budget;
+  struct ts_trace trace; /* `at` is NULL if events need no tracing */
+  uint8_t *rows;         /* ROWS for successors, and one for a traced event */
+};
+
+bool movers_is_process(const struct ts_shape *shape, uint32_t component) {
+  if (shape->product_of != NULL && component == 0)
+    return false;
+  for (uint32_t a = 0; a < shape->n_actions; a++)
+    for (uint32_t m = 0; m < shape->action[a].n_movers; m++)
+      if (shape->action[a].mover[m].component == component)
+        return true;
+  return false;
+}
+
+static void visit_action(const struct movers *m, uint32_t action, movers_visit *visit,
+                         void *context) {
+  const struct ts_action *a = &m->ts->shape->action[action];
+  for (uint32_t i = 0; i < a->n_movers; i++)
+    if (a->mover[i].component != TS_NONE)
+      visit(context, a->mover[i].component);
+}
+
+/* Fires the event again and follows its steps from the last one back. */
+static void visit_traced(struct movers *m, const uint8_t *state, uint32_t length,
+                         struct ts_event event, movers_visit *visit, void *context) {
+  uint8_t *row = m->rows + (size_t)ROWS * ts_stride(m->ts->shape);
+  struct ts_edge edge;
+  m->trace.n = 0;
+  m->trace.last = TS_NONE;
+  if (!ts_fire_traced(m->ts, state, length, event, &edge, row, &m->trace))
+    return;
+  for (uint32_t at = m->trace.last; at != TS_NONE && at + 3 < m->trace.capacity;
+       at = m->trace.at[at + 2])
+    visit_action(m, m->trace.at[at + 3], visit, context);
+}
+
+void movers_of_event(struct movers *m, const uint8_t *state, uint32_t length,
+                     struct ts_event event, movers_visit *visit, void *context) {
+  const struct ts_code *code = ts_code(m->ts);
+  visit_action(m, event.action, visit, context);
+  if (m->trace.at != NULL) {
+    visit_traced(m, state, length, event, visit, context);
+  } else if (code->steps != NULL && ts_notes(m->ts->shape)->n_statements == 0) {
+    uint32_t action[MOST_STEPS];
+    const uint32_t n = code->steps(m->ts, state, length, event, action, MOST_STEPS);
+    for (uint32_t i = 0; i < n && i < MOST_STEPS; i++)
+      visit_action(m, action[i], visit, context);
+  }
+}
+
+void movers_of_state(struct movers *m, const uint8_t *state, uint32_t length,
+                     movers_visit *visit, void *context) {
+  struct ts_edge edge[ROWS];
+  struct ts_batch batch = {
+      .edge = edge, .rows = m->rows, .stride = ts_stride(m->ts->shape), .capacity = ROWS};
+  struct ts_event cursor = {0, 0};
+  for (int32_t more = 1; more == 1;) {
+    batch.n = 0;
+    more = ts_code(m->ts)->successors(m->ts, state, length, &cursor, NULL, &batch);
+    for (uint32_t i = 0; more != 2 && i < batch.n; i++)
+      movers_of_event(m, state, length, edge[i].event, visit, context);
+  }
+}
+
+/* In a model made of statements, only a rendezvous passes control on within an event. */
+static bool needs_tracing(const struct ts_notes *notes) {
+  for (uint32_t i = 0; notes->n_statements > 0 && i < notes->n_channels; i++)
+    if (notes->channel[i].capacity == 0)
+      return true;
+  return false;
+}
+
+static size_t rows_bytes(const struct ts *ts) {
+  return (ROWS + 1) * (size_t)ts_stride(ts->shape) + 8;
+}
+
+struct movers *movers_open(const struct ts *ts, struct budget *budget) {
+  const bool traces = needs_tracing(ts_notes(ts->shape));
+  struct movers *m = budget_alloc(budget, BUDGET_OTHER, sizeof *m);
+  if (m == NULL)
+    return NULL;
+  *m = (struct movers){.ts = ts, .budget = budget, .trace.capacity = TRACE_WORDS};
+  m->rows = budget_alloc(budget, BUDGET_OTHER, rows_bytes(ts));
+  if (traces)
+    m->trace.at = budget_alloc(budget, BUDGET_OTHER, TRACE_WORDS * sizeof *m->trace.at);
+  if (m->rows != NULL && (!traces || m->trace.at != NULL))
+    return m;
+  movers_close(m);
+  return NULL;
+}
+
+void movers_close(struct movers *m) {
+  if (m == NULL)
+    return;
+  budget_free(m->budget, BUDGET_OTHER, m->rows, rows_bytes(m->ts));
+  budget_free(m->budget, BUDGET_OTHER, m->trace.at, TRACE_WORDS * sizeof *m->trace.at);
+  budget_free(m->budget, BUDGET_OTHER, m, sizeof *m);
+}

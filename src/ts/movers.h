@@ -1,0 +1,33 @@
+/* movers.h - which processes take part in an event, and which are enabled in a state.
+ *
+ * A process takes part alone, as the sender or the receiver of a rendezvous, or in any step of
+ * an atomic sequence. It is enabled if it takes part in some event of the state. Fairness and
+ * the description of a lasso share this definition.
+ */
+#ifndef CAIRN_TS_MOVERS_H
+#define CAIRN_TS_MOVERS_H
+
+#include "ts/ts.h"
+
+#include "base/budget.h"
+
+struct movers;
+
+/* NULL if the budget is exhausted. */
+struct movers *movers_open(const struct ts *, struct budget *);
+void movers_close(struct movers *);
+
+/* True if the component moves in some action and is not a claim. */
+bool movers_is_process(const struct ts_shape *, uint32_t component);
+
+/* Receives a component that moves. It may be called more than once for the same one. */
+typedef void movers_visit(void *context, uint32_t component);
+
+/* Visits the movers of an event that is enabled in the state. */
+void movers_of_event(struct movers *, const uint8_t *state, uint32_t length, struct ts_event,
+                     movers_visit *, void *context);
+/* Visits the movers of all events of the state. */
+void movers_of_state(struct movers *, const uint8_t *state, uint32_t length, movers_visit *,
+                     void *context);
+
+#endif
