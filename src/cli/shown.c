@@ -16,6 +16,7 @@ struct showing {
   const struct shown *run;
   const struct options *o;
   struct outcome outcome;
+  struct search_options search;
   struct search_result result;
   struct why why;
 };
@@ -97,12 +98,13 @@ bool shown_print(const struct shown *run) {
   struct loaded *l = run->loaded;
   struct showing *s = ARENA_NEW(l->arena, struct showing);
   jmp_buf spent;
-  *s = (struct showing){.run = run, .o = l->o};
+  *s = (struct showing){.run = run, .o = l->o, .search.fairness = run->fairness};
   s->result = (struct search_result){.verdict = SEARCH_VIOLATED, .error = *run->error};
   s->outcome = (struct outcome){.version = CAIRN_VERSION,
                                 .model = l->path,
                                 .shape = run->ts->shape,
                                 .result = &s->result,
+                                .search = &s->search,
                                 .verdict = OUTCOME_VIOLATED,
                                 .trail_file = run->trail,
                                 .replayed = run->ts,

@@ -12,6 +12,7 @@ struct shown {
   const struct ts *ts; /* the model, or its product */
   const struct search_error *error;
   const char *trail; /* the file */
+  enum search_fairness fairness;
 };
 
 /* False after a failure, which has been printed. */

@@ -11,6 +11,7 @@
 #include "driver/load/old_trail.h"
 
 #include "base/clock.h"
+#include "report/cycle.h"
 #include "report/trailfile.h"
 #include "ts/product/product.h"
 
@@ -128,7 +129,7 @@ static bool load_asked(struct show *s) {
  * model's trail, and no mistake of this one. */
 static bool load_model(struct show *s) {
   struct loaded *l = &s->loaded;
-  l->how.unrevised = s->file.format < 4;
+  l->how.unrevised = s->file.merging == TS_MERGE_LEGACY;
   l->how.asked = s->file.invariant;
   l->how.n_asked = s->file.n_invariants;
   if (!loaded_parse(l, NULL, 0))
@@ -247,6 +248,16 @@ static bool error_holds(struct show *s) {
   return false;
 }
 
+/* The run is as fair as the file says. */
+static bool fairness_holds(struct show *s) {
+  struct cycle cycle;
+  if (s->file.fairness == SEARCH_UNFAIR ||
+      !cycle_find(s->ts, &s->file.error.trail, s->loaded.budget, s->loaded.arena, &cycle))
+    return true;
+  return cycle.excluded_by == SEARCH_UNFAIR ||
+         (cycle.excluded_by == SEARCH_STRONG && s->file.fairness == SEARCH_WEAK);
+}
+
 /* Why the model does not confirm the trail, or NULL if it does. */
 static const char *objection(struct show *s) {
   const struct search_trail *trail = &s->file.error.trail;
@@ -262,7 +273,9 @@ static const char *objection(struct show *s) {
   if (!search_replay(s->ts, trail, s->loaded.budget, remember, s) ||
       s->n_events != trail->n_events)
     return arena_printf(arena, "step %u cannot be taken in this model", s->n_events + 1);
-  return error_holds(s) ? NULL : "the run does not end in the error that it names";
+  if (!error_holds(s))
+    return "the run does not end in the error that it names";
+  return fairness_holds(s) ? NULL : "the cycle does not have the fairness that it names";
 }
 
 /* Action numbers depend on the bound on processes, which format 1 does not record. */
@@ -300,7 +313,8 @@ static bool confirm_and_show(struct show *s) {
   arena_guard_last(s->loaded.arena, &spent);
   const bool holds = trail_holds(s);
   arena_guard_last(s->loaded.arena, NULL);
-  const struct shown shown = {&s->loaded, s->ts, &s->file.error, s->o->operand[1]};
+  const struct shown shown = {&s->loaded, s->ts, &s->file.error, s->o->operand[1],
+                              s->file.fairness};
   return holds && shown_print(&shown);
 }
 

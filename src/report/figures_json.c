@@ -41,6 +41,13 @@ static void write_error(struct json *json, const struct outcome *run) {
   json_close_object(json);
 }
 
+/* The fairness assumed, and why the counterexample ends as it does. */
+static void write_reasons(struct json *json, const struct outcome *run) {
+  json_string(json, "fairness", cycle_fairness_name(outcome_any_fairness(run)));
+  why_write_json(run->why, json);
+  cycle_write_json(run->why == NULL ? NULL : &run->why->cycle, json);
+}
+
 /* What was found of each claim. */
 static void write_claims(struct json *json, const struct outcome *run) {
   json_array(json, "claims", true);
@@ -51,6 +58,7 @@ static void write_claims(struct json *json, const struct outcome *run) {
     json_string(json, "what", c->what);
     json_string(json, "verdict", outcome_verdict_name(c->verdict));
     json_string(json, "guarantee", search_guarantee_name(c->guarantee));
+    json_string(json, "fairness", cycle_fairness_name(c->fairness));
     json_string(json, "message", c->sentence);
     json_string(json, "error",
                 c->error == SEARCH_NO_ERROR ? NULL : search_error_name(c->error));
@@ -80,7 +88,7 @@ static void write_head(struct json *json, const struct outcome *run) {
   else
     json_real(json, "expected_wrong_matches", r->figures.expected_wrong_matches);
   write_error(json, run);
-  why_write_json(run->why, json);
+  write_reasons(json, run);
   if (run->replayed == NULL)
     json_null(json, "counterexample");
   else
@@ -102,7 +110,7 @@ void outcome_write_run(const struct outcome *run, struct json *json, const char 
   json_string(json, "model", run->model);
   json_string(json, "trail", run->trail_file);
   write_error(json, run);
-  why_write_json(run->why, json);
+  write_reasons(json, run);
   run_json_write(json, "counterexample", run->replayed, &run->result->error.trail, true,
                  run->budget);
   json_close_object(json);

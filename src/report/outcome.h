@@ -51,6 +51,7 @@ struct outcome_claim {
   const char *sentence;
   enum outcome_verdict verdict;
   enum search_guarantee guarantee;
+  enum search_fairness fairness; /* that its search assumed */
   enum search_error_kind error;
   bool is_undecided; /* the error is none of the claim's own: an assertion, an end */
   bool covers;       /* if it is complete, the search meets every safety error of the system */
@@ -137,6 +138,11 @@ double outcome_union_coverage(const struct outcome *);
 /* How far the verdict of a search is to be trusted: where all questions were answered, each
  * answer is proven, whatever the search has not seen. */
 enum search_guarantee outcome_guarantee(const struct outcome *);
+
+/* The fairness that the outcome's own search assumed. Only a search for cycles assumes any. */
+enum search_fairness outcome_fairness(const struct outcome *);
+/* The same of that search or the search for any claim. */
+enum search_fairness outcome_any_fairness(const struct outcome *);
 
 /* The answers as the Model Checking Contest writes them. */
 void outcome_print_answers(const struct outcome *, FILE *);

@@ -112,6 +112,21 @@ static void write_fault(struct writing *w, const struct ts_edge *edge) {
   json_string(w->json, "fault", is_fine ? NULL : shape->fault[edge->fault].message);
 }
 
+static void write_values(struct writing *w, const char *key, const uint8_t *state,
+                         uint32_t length) {
+  if (w->ts->shape->product_of != NULL)
+    propositions_write(w->json, key, w->ts, propositions_read(w->ts, state, length));
+}
+
+static void write_propositions(struct writing *w) {
+  if (w->ts->shape->product_of == NULL)
+    return;
+  json_array(w->json, "propositions", true);
+  for (uint32_t i = 0; i < propositions_count(w->ts); i++)
+    json_string(w->json, NULL, propositions_text(w->ts, i));
+  json_close_array(w->json);
+}
+
 /* ---- the run -------------------------------------------------------------------------- */
 
 static void write_step(struct writing *w, uint32_t n, const struct ts_edge *edge,
@@ -126,6 +141,8 @@ static void write_step(struct writing *w, uint32_t n, const struct ts_edge *edge
   write_own_state(w->json, "state", w->ts->shape,
                   edge->kind == TS_MODEL_ERROR ? w->previous : state);
   write_fault(w, edge);
+  write_values(w, "propositions", edge->kind == TS_MODEL_ERROR ? w->previous : state,
+               edge->kind == TS_MODEL_ERROR ? w->length : edge->length);
   json_close_object(w->json);
 }
 
@@ -135,6 +152,8 @@ static bool write(void *context, uint32_t n, const struct ts_edge *edge, const u
   if (edge == NULL) {
     write_state(w->json, "initial", w->ts->shape, state);
     write_own_state(w->json, "initial_state", w->ts->shape, state);
+    write_propositions(w);
+    write_values(w, "initial_propositions", state, length);
     json_array(w->json, "steps", false);
   } else if (n < w->skip_from || n >= w->skip_to) {
     write_step(w, n, edge, state);

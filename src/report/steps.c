@@ -25,6 +25,7 @@
 
 struct list {
   const struct steps *steps;
+  const char *label; /* before the first item, or NULL */
   int indent, column;
 };
 
@@ -39,7 +40,8 @@ static void list_add(struct list *list, const char *name, const char *text) {
   bool color = list->steps->color;
   int width = (int)(strlen(name) + strlen(text));
   if (list->column == 0) {
-    fprintf(out, "%*s", list->indent, "");
+    fprintf(out, "%*s%s", list->indent, "", list->label == NULL ? "" : list->label);
+    list->indent += list->label == NULL ? 0 : (int)strlen(list->label);
     list->column = list->indent;
   } else if (list->column + width + 2 > list->steps->columns) {
     fprintf(out, ",\n%*s", list->indent, "");
@@ -59,6 +61,23 @@ static void list_end(struct list *list) {
 
 static int indent_of(const struct steps *steps) {
   return steps->number_width + 4;
+}
+
+void steps_propositions(const struct steps *steps, const char *label,
+                        struct propositions values, uint64_t which) {
+  struct list list = {.steps = steps, .label = label, .indent = indent_of(steps)};
+  for (uint32_t i = 0; i < propositions_count(steps->ts); i++)
+    if ((which >> i & 1) != 0)
+      list_add(&list, propositions_text(steps->ts, i),
+               (values.undefined >> i & 1) != 0 ? " is undefined"
+               : (values.holds >> i & 1) != 0   ? " is true"
+                                                : " is false");
+  list_end(&list);
+}
+
+/* Slot 0 of a product is the state of the claim. */
+static uint32_t first_shown(const struct ts_shape *shape) {
+  return shape->product_of != NULL;
 }
 
 /* What the model itself makes of a state; `before`: not if it would be the same as of that one.
@@ -82,7 +101,7 @@ void steps_state(const struct steps *steps, const uint8_t *state, bool full) {
   print_own_state(steps, NULL, state);
   struct list list = {.steps = steps, .indent = indent_of(steps)};
   bool zero = false, empty = false;
-  for (uint32_t i = 0; i < shape->n_slots; i++) {
+  for (uint32_t i = first_shown(shape); i < shape->n_slots; i++) {
     const struct ts_variable *v = &shape->variable[shape->slot[i].variable];
     struct value value;
     if (!value_read(shape, i, state, &value) || value.is_own)
@@ -262,7 +281,7 @@ static void print_changes(const struct steps *steps, const uint8_t *before,
   struct list list = {.steps = steps, .indent = indent_of(steps)};
   print_own_state(steps, before, after);
   list_lives(&list, before, after);
-  for (uint32_t i = 0; i < shape->n_slots; i++) {
+  for (uint32_t i = first_shown(shape); i < shape->n_slots; i++) {
     struct value old, new;
     char text[2 * VALUE_TEXT + 16];
     if (!value_read(shape, i, after, &new) || !value_differs(shape, &new, i, before, after) ||
@@ -414,6 +433,17 @@ static void print_cycle(const struct steps *steps, uint32_t n) {
             style_on(steps->color, STYLE_BAD), begins, style_off(steps->color));
 }
 
+/* All values at first and with whole states, else those that have changed. */
+static void print_propositions(struct steps *steps, uint32_t n, const uint8_t *state,
+                               uint32_t length) {
+  const struct propositions values = propositions_read(steps->ts, state, length);
+  const bool all = n == 0 || steps->full || n == steps->skip_to;
+  if (n < steps->skip_from || n >= steps->skip_to)
+    steps_propositions(steps, "propositions: ", values,
+                       all ? UINT64_MAX : propositions_changed(steps->values, values));
+  steps->values = values;
+}
+
 bool steps_replay(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
                   uint32_t length) {
   struct steps *steps = context;
@@ -428,10 +458,11 @@ bool steps_replay(void *context, uint32_t n, const struct ts_edge *edge, const u
     bool ends = edge->kind == TS_MODEL_ERROR;
     steps_step(steps, n, edge, steps->previous, steps->previous_length, ends ? NULL : state);
   }
-  print_cycle(steps, n);
   if (edge == NULL || edge->kind != TS_MODEL_ERROR) {
+    print_propositions(steps, n, state, length);
     ts_copy(steps->ts->shape, steps->previous, state, length);
     steps->previous_length = length;
   }
+  print_cycle(steps, n);
   return !ferror(steps->out);
 }

@@ -2,12 +2,13 @@
  *
  * A step is shown as who moved, where in the text, and the statement; below it
  * the variables that changed. A mover's own change of location is shown by the
- * statement and not repeated.
+ * statement and not repeated. The state of a claim is left out; its propositions are shown.
  */
 #ifndef CAIRN_REPORT_STEPS_H
 #define CAIRN_REPORT_STEPS_H
 
 #include "report/inside.h"
+#include "report/propositions.h"
 
 #include "ts/ts.h"
 
@@ -28,6 +29,7 @@ struct steps {
   struct inside *inside;      /* how the steps of an event are found, or NULL */
   uint8_t *previous;
   uint32_t previous_length;
+  struct propositions values; /* in that state */
 };
 
 /* The column widths are worked out once. False if the budget is exhausted. */
@@ -36,6 +38,10 @@ void steps_close(struct steps *, struct budget *);
 
 /* A state; without `full` what is zero is left out. */
 void steps_state(const struct steps *, const uint8_t *state, bool full);
+
+/* The values of the propositions in `which` after a label; nothing if there are none. */
+void steps_propositions(const struct steps *, const char *label, struct propositions,
+                        uint64_t which);
 
 /* One step, from `before` to `after` (NULL: the event has no successor). */
 void steps_step(const struct steps *, uint64_t number, const struct ts_edge *edge,

@@ -7,6 +7,8 @@
  */
 #include "report/trailfile.h"
 
+#include "report/cycle.h"
+
 #include <string.h>
 
 /* ---- writing ----------------------------------------------------------------- */
@@ -27,10 +29,14 @@ static void write_texts(FILE *out, const char *word, const char *const *text, ui
   }
 }
 
+static bool has_fairness(const struct trailfile *trail) {
+  return trail->fairness != SEARCH_UNFAIR && trail->error.trail.n_cycle > 0;
+}
+
 void trailfile_write_head(FILE *out, const struct trailfile *trail) {
-  const int format =
-      (trail->merges || trail->is_revised) && trail->merging != TS_MERGE_LEGACY ? 4 : 3;
-  fprintf(out, "cairn trail %d\nmodel %016llx ", format, (unsigned long long)trail->model_hash);
+  const bool is_new = (trail->merges || trail->is_revised) && trail->merging != TS_MERGE_LEGACY;
+  fprintf(out, "cairn trail %d\nmodel %016llx ", is_new || has_fairness(trail) ? 4 : 3,
+          (unsigned long long)trail->model_hash);
   write_escaped(out, trail->model);
   fputc('\n', out);
   write_texts(out, "option ", trail->option, trail->n_options);
@@ -42,12 +48,16 @@ void trailfile_write(FILE *out, const struct trailfile *trail) {
   write_texts(out, "invariant ", trail->invariant, trail->n_invariants);
   if (trail->places > 0)
     fprintf(out, "places %u\n", trail->places);
+  if (trail->merging == TS_MERGE_LEGACY && has_fairness(trail))
+    fputs("legacy\n", out);
   if (trail->merges)
     fputs(trail->merging == TS_MERGE_FAIR ? "merge fair\n" : "merge\n", out);
   if (trail->claim != NULL)
     write_texts(out, "claim ", &trail->claim, 1);
   if (trail->general)
     fputs("general\n", out);
+  if (has_fairness(trail))
+    fprintf(out, "fairness %s\n", cycle_fairness_name(trail->fairness));
   fprintf(out, "initial %u\nevents %u\n", error->trail.initial, error->trail.n_events);
   for (uint32_t i = 0; i < error->trail.n_events; i++)
     fprintf(out, "%u %u\n", error->trail.event[i].action, error->trail.event[i].choice);
@@ -237,6 +247,14 @@ static bool read_places(struct reader *r, uint32_t *places) {
   return finish_line(r) && next_line(r, "'initial'");
 }
 
+/* Present only where a search that an earlier release began has found a fair cycle. */
+static bool read_legacy(struct reader *r, struct trailfile *trail) {
+  if (trail->format < 4 || !take_word(r, "legacy"))
+    return true;
+  trail->merging = TS_MERGE_LEGACY;
+  return finish_line(r) && next_line(r, "'initial'");
+}
+
 /* Present only where statements were merged. */
 static bool read_merge(struct reader *r, struct trailfile *trail) {
   trail->merges = take_word(r, "merge");
@@ -253,6 +271,18 @@ static bool read_claim(struct reader *r, struct trailfile *trail) {
     return false;
   trail->general = take_word(r, "general");
   return !trail->general || (finish_line(r) && next_line(r, "'initial'"));
+}
+
+static bool read_fairness(struct reader *r, struct trailfile *trail) {
+  if (trail->format < 4 || trail->claim == NULL || !take_word(r, "fairness "))
+    return true;
+  if (take_word(r, "weak"))
+    trail->fairness = SEARCH_WEAK;
+  else if (take_word(r, "strong"))
+    trail->fairness = SEARCH_STRONG;
+  else
+    return damaged(r, "'weak' or 'strong'");
+  return finish_line(r) && next_line(r, "'initial'");
 }
 
 /* Present only after a lasso; the line after it is the current one. */
@@ -331,8 +361,9 @@ bool trailfile_read(struct arena *arena, struct diag *diag, const struct source 
   struct reader r = {.arena = arena, .diag = diag, .source = source};
   *trail = (struct trailfile){0};
   if (!read_head(&r, trail) || !read_meaning(&r, trail) || !read_places(&r, &trail->places) ||
-      !read_merge(&r, trail) || !read_claim(&r, trail) ||
-      !read_events(&r, &trail->error.trail) || !read_error(&r, &trail->error))
+      !read_legacy(&r, trail) || !read_merge(&r, trail) || !read_claim(&r, trail) ||
+      !read_fairness(&r, trail) || !read_events(&r, &trail->error.trail) ||
+      !read_error(&r, &trail->error))
     return false;
   if (!next_line(&r, "'end'"))
     return false;

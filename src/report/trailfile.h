@@ -8,9 +8,11 @@
  *   invariant EXPR                   one line per --invariant of the run
  *   places 32                        processes that the model is laid out for, if it
  *                                    did not find out by itself
+ *   legacy                           read the model as in version 3
  *   merge [fair]                     statements of the model were merged, if they were
  *   claim NAME                       the claim that ran beside the model, if one did
  *   general                          its automaton with several marks, if it was that
+ *   fairness weak                    or strong, if the search for this cycle assumed it
  *   initial 0                        which initial state
  *   events 2                         how many lines follow
  *   12 0                             action and choice of each event
@@ -21,8 +23,8 @@
  * In names and expressions control bytes and backslashes are written \xHH.
  * The hash covers the text, the options and the invariants, so a trail fits one model only.
  * Version 3 is read with TS_MERGE_LEGACY and revision 0 of the language, and is written where
- * neither matters. Versions 1 and 2, which are still read, have no claims and cycles, and 1 has
- * no options.
+ * neither matters and no fairness was assumed. Versions 1 and 2, which are still read, have no
+ * claims and cycles, and 1 has no options.
  */
 #ifndef CAIRN_REPORT_TRAILFILE_H
 #define CAIRN_REPORT_TRAILFILE_H
@@ -40,11 +42,12 @@ struct trailfile {
   uint32_t n_options, n_invariants;
   const char *const *option; /* "NAME=VALUE" or "NAME", as after the dashes of a command line */
   const char *const *invariant;
-  const char *claim;         /* by its name; NULL: none */
-  bool general;              /* its automaton with several marks */
-  uint32_t places;           /* as of struct ts_shape */
-  bool merges;               /* statements are merged */
-  enum ts_merging merging;   /* by this rule */
+  const char *claim;             /* by its name; NULL: none */
+  bool general;                  /* its automaton with several marks */
+  enum search_fairness fairness; /* assumed by the search; recorded for lassos only */
+  uint32_t places;               /* as of struct ts_shape */
+  bool merges;                   /* statements are merged */
+  enum ts_merging merging;       /* by this rule */
   bool is_revised;           /* for writing: the model means something else under format 3 */
   struct search_error error; /* with the trail; its events live in the arena */
 };

@@ -3,6 +3,7 @@
  * "Verified" needs a complete exact search and every property of the model
  * looked at, or an explicit request for less.
  */
+#include "report/cycle.h"
 #include "report/number.h"
 #include "report/outcome.h"
 #include "report/style.h"
@@ -153,6 +154,19 @@ bool outcome_error_text(const struct outcome *run, char *text, size_t size) {
 enum search_guarantee outcome_guarantee(const struct outcome *run) {
   return run->n_answers > 0 && run->verdict == OUTCOME_VERIFIED ? SEARCH_EXACT
                                                                 : run->result->guarantee;
+}
+
+enum search_fairness outcome_fairness(const struct outcome *run) {
+  const struct claim *claim = run->shape == NULL ? NULL : run->shape->product_of;
+  return run->search != NULL && claim != NULL && claim->has_cycles ? run->search->fairness
+                                                                   : SEARCH_UNFAIR;
+}
+
+enum search_fairness outcome_any_fairness(const struct outcome *run) {
+  for (uint32_t i = 0; i < run->n_claims; i++)
+    if (run->claim[i].fairness != SEARCH_UNFAIR)
+      return run->claim[i].fairness;
+  return outcome_fairness(run);
 }
 
 bool outcome_deadlocks(const struct outcome *run, uint64_t *n) {
@@ -306,6 +320,16 @@ char *outcome_reason(const struct outcome *run) {
   return text;
 }
 
+/* A finite counterexample does not depend on fairness. */
+static void say_fairness(const struct outcome *run, FILE *out) {
+  const char *name = cycle_fairness_name(outcome_any_fairness(run));
+  if (name == NULL || run->result == NULL)
+    return;
+  const enum search_error_kind kind = run->result->error.kind;
+  if (kind == SEARCH_NO_ERROR || kind == SEARCH_ACCEPTANCE || kind == SEARCH_NONPROGRESS)
+    fprintf(out, ", under %s fairness", name);
+}
+
 void outcome_print_sentence(const struct outcome *run, FILE *out) {
   switch (run->verdict) {
   case OUTCOME_VERIFIED:
@@ -319,8 +343,9 @@ void outcome_print_sentence(const struct outcome *run, FILE *out) {
     break;
   case OUTCOME_REJECTED:
     fputs(run->reason, out);
-    break;
+    return;
   }
+  say_fairness(run, out);
 }
 
 const char *outcome_verdict_name(enum outcome_verdict verdict) {

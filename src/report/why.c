@@ -69,6 +69,8 @@ bool why_find(const struct ts *ts, const struct search_error *error, struct budg
   const size_t stride = ts_stride(ts->shape) + 8u;
   struct finding f = {.ts = ts, .arena = arena};
   *why = (struct why){0};
+  if (error->trail.initial != TS_NONE && error->trail.n_cycle > 0)
+    return cycle_find(ts, &error->trail, budget, arena, &why->cycle);
   f.before = arena_alloc(arena, stride);
   f.last = arena_alloc(arena, stride);
   if (error->kind == SEARCH_NO_ERROR || error->trail.initial == TS_NONE ||
@@ -191,6 +193,7 @@ void why_print(const struct why *why, const struct steps *steps) {
   const int indent = steps->number_width + 2;
   if (why->values != NULL)
     fprintf(steps->out, "%*swhere %s\n", steps->number_width + 4, "", why->values);
+  cycle_print(&why->cycle, steps);
   if (!why->is_stuck)
     return;
   fprintf(steps->out, "\n%*s%snobody can move%s in this state:\n", indent, "",

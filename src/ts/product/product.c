@@ -53,6 +53,17 @@ const uint8_t *ts_product_system(const uint8_t *state) {
   return state + PRODUCT_BYTES;
 }
 
+const struct ts *ts_product_model(const struct ts *ts) {
+  return product_of(ts)->system;
+}
+
+bool ts_product_atom(const struct ts *ts, const uint8_t *state, uint32_t length, uint32_t i,
+                     uint32_t *fault) {
+  const struct product *p = product_of(ts);
+  return ts_code(p->system)->letter(p->system, ts_product_system(state), length - PRODUCT_BYTES,
+                                    p->automaton->first_atom + i, 1, fault) != 0;
+}
+
 static inline void put_claim(uint8_t *row, uint32_t state) {
   memset(row, 0, PRODUCT_BYTES);
   memcpy(row, &state, sizeof state);

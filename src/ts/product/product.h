@@ -37,4 +37,10 @@ void ts_product_close(struct ts *);
 uint32_t ts_product_state(const uint8_t *state);
 const uint8_t *ts_product_system(const uint8_t *state);
 
+/* The system of a product. */
+const struct ts *ts_product_model(const struct ts *product);
+/* Whether atom i of the claim holds in a state of the product; *fault as of ts_code.letter. */
+bool ts_product_atom(const struct ts *product, const uint8_t *state, uint32_t length,
+                     uint32_t i, uint32_t *fault);
+
 #endif
