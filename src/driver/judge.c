@@ -91,6 +91,7 @@ struct outcome_claim judge_task(const struct loaded *l, const struct plan_task *
       .is_implied = task->is_implied,
       .deadlocks = r->figures.deadlocks,
       .guarantee = r->guarantee,
+      .fairness = outcome_fairness(outcome),
       .error = r->error.kind,
       .has_trail = r->error.trail.initial != TS_NONE,
       .length = r->error.trail.n_events,

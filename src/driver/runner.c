@@ -293,6 +293,7 @@ static bool restore_claim(struct runner *r) {
                              .figures = {.stored = r->checkpoint->stage.claim_states,
                                          .events = r->checkpoint->stage.claim_events}};
   r->now.outcome.result = &r->now.result;
+  r->now.outcome.search = &r->plan->search;
   r->now.outcome.verdict = OUTCOME_VERIFIED;
   r->answer[task - r->plan->task] = judge_task(r->loaded, task, &r->now.outcome);
   system_close(&r->now.system);
