@@ -38,7 +38,7 @@ bool lower_atom_of(struct promela_lower *l, const char *text, struct ir_expr *e,
     return false;
   }
   if (i == l->ir.atoms.n)
-    ir_add_atom(&l->ir, text, e->span, e);
+    ir_add_atom(&l->ir, text != NULL ? text : ir_expr_text(l->arena, e), e->span, e);
   *(negated ? &cube->no : &cube->yes) = UINT64_C(1) << (i - first);
   return true;
 }
@@ -68,10 +68,34 @@ static struct ir_expr *condition_of(struct promela_lower *l, const struct promel
   }
 }
 
+static bool is_same_span(struct span a, struct span b) {
+  return a.source == b.source && a.begin == b.begin && a.end == b.end;
+}
+
+static bool is_balanced(const char *text) {
+  int depth = 0;
+  for (; *text != '\0' && depth >= 0; text++)
+    depth += (*text == '(') - (*text == ')');
+  return depth == 0;
+}
+
+/* The source text of the atom that remains when negations are taken off. NULL if macros or
+ * inlines leave it without a text of its own. */
+static const char *atom_text(struct promela_lower *l, const struct promela_expr *e,
+                             const struct ir_expr *condition) {
+  bool negated = false;
+  for (; condition->kind == IR_NOT; condition = condition->a)
+    negated = !negated;
+  for (; e->kind == PROMELA_NOT && !is_same_span(e->span, e->a->span); e = e->a)
+    negated = !negated;
+  const char *text = source_squeeze(l->arena, e->span, 200);
+  return negated || e->call != NULL || *text == '\0' || !is_balanced(text) ? NULL : text;
+}
+
 bool lower_atom(struct promela_lower *l, const struct promela_expr *e, uint32_t first,
                 struct claim_cube *cube, bool *many) {
-  return lower_atom_of(l, source_squeeze(l->arena, e->span, 200), condition_of(l, e), first,
-                       cube, many);
+  struct ir_expr *condition = condition_of(l, e);
+  return lower_atom_of(l, atom_text(l, e, condition), condition, first, cube, many);
 }
 
 /* ---- formulas --------------------------------------------------------------------------- */
@@ -119,12 +143,14 @@ static enum ltl_op operator_of(enum promela_expr_kind kind) {
   }
 }
 
-static const struct ltl_node *node_of(struct reading *r, const struct promela_expr *e);
-
-static const struct ltl_node *atom_of(struct reading *r, const struct promela_expr *e) {
+/* An atom that has the span of the formula `around` it comes out of the same macro. */
+static const struct ltl_node *atom_of(struct reading *r, const struct promela_expr *e,
+                                      struct span around) {
   struct arena *arena = r->l->arena;
   struct claim_cube cube;
-  bool may = lower_atom(r->l, e, r->first, &cube, &r->many);
+  struct ir_expr *condition = condition_of(r->l, e);
+  const char *text = is_same_span(e->span, around) ? NULL : atom_text(r->l, e, condition);
+  bool may = lower_atom_of(r->l, text, condition, r->first, &cube, &r->many);
   if (!may || (cube.yes | cube.no) == 0)
     return ltl_node_make(arena, may ? LTL_TRUE : LTL_FALSE, NULL, NULL, e->span);
   struct ltl_node *node = ltl_node_make(arena, LTL_ATOM, NULL, NULL, e->span);
@@ -132,18 +158,19 @@ static const struct ltl_node *atom_of(struct reading *r, const struct promela_ex
   return cube.no == 0 ? node : ltl_node_make(arena, LTL_NOT, node, NULL, e->span);
 }
 
-static const struct ltl_node *node_of(struct reading *r, const struct promela_expr *e) {
+static const struct ltl_node *node_of(struct reading *r, const struct promela_expr *e,
+                                      struct span around) {
   if (!has_logic(e))
-    return atom_of(r, e);
-  const struct ltl_node *a = node_of(r, e->a);
-  const struct ltl_node *b = e->b == NULL ? NULL : node_of(r, e->b);
+    return atom_of(r, e, around);
+  const struct ltl_node *a = node_of(r, e->a, e->span);
+  const struct ltl_node *b = e->b == NULL ? NULL : node_of(r, e->b, e->span);
   return ltl_node_make(r->l->arena, operator_of(e->kind), a, b, e->span);
 }
 
 bool lower_formula(struct promela_lower *l, const struct promela_formula *formula,
                    struct claim *claim, const char **why) {
   struct reading reading = {.l = l, .first = l->ir.atoms.n};
-  const struct ltl_node *root = node_of(&reading, formula->formula);
+  const struct ltl_node *root = node_of(&reading, formula->formula, (struct span){0});
   *claim = (struct claim){.name = formula->name,
                           .alias = formula->alias,
                           .what = arena_printf(l->arena, "ltl %s", formula->name),

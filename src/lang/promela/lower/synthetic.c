@@ -66,16 +66,17 @@ static struct promela_stmt *assignment(struct arena *arena, const struct promela
   return s;
 }
 
-static const char *text_of(struct arena *arena, struct span span) {
-  return source_squeeze(arena, span, SYNTHETIC_WIDTH);
+static const char *text_of(struct arena *arena, const char *shown, struct span span) {
+  return shown != NULL ? shown : source_squeeze(arena, span, SYNTHETIC_WIDTH);
 }
 
 struct promela_stmt *synthetic_choice(struct arena *arena, const struct promela_stmt *select,
                                       int32_t value) {
   struct promela_stmt *s =
       assignment(arena, select, select->target, constant(arena, select->span, value));
-  s->shown = arena_printf(arena, "%s: %s = %d", text_of(arena, select->span),
-                          text_of(arena, select->target->span), (int)value);
+  s->shown =
+      arena_printf(arena, "%s: %s = %d", text_of(arena, select->shown, select->span),
+                   text_of(arena, select->head->target, select->target->span), (int)value);
   return s;
 }
 
@@ -121,8 +122,9 @@ static struct promela_stmt *message(struct arena *arena, enum promela_stmt_kind 
 /* A loop over messages counts them, which nobody who reads the model knows of. */
 static void show_messages(struct arena *arena, const struct promela_stmt *stmt,
                           struct synthetic_for *parts) {
-  const char *target = text_of(arena, stmt->target->span);
-  const char *channel = text_of(arena, stmt->a->span), *head = text_of(arena, stmt->span);
+  const char *target = text_of(arena, stmt->head->target, stmt->target->span);
+  const char *channel = text_of(arena, stmt->head->a, stmt->a->span),
+             *head = text_of(arena, stmt->shown, stmt->span);
   parts->start->shown = arena_printf(arena, "%s: begins", head);
   parts->condition->shown = arena_printf(arena, "%s: another message", head);
   parts->take->shown = arena_printf(arena, "%s?%s", channel, target);
@@ -135,10 +137,10 @@ static void show_messages(struct arena *arena, const struct promela_stmt *stmt,
 static void show_parts(struct arena *arena, const struct promela_stmt *stmt,
                        struct synthetic_for *parts) {
   const bool is_select = stmt->kind == PROMELA_SELECT, is_in = stmt->kind == PROMELA_FOR_IN;
-  const char *target = text_of(arena, stmt->target->span);
-  const char *first = is_in ? "0" : text_of(arena, stmt->a->span);
+  const char *target = text_of(arena, stmt->head->target, stmt->target->span);
+  const char *first = is_in ? "0" : text_of(arena, stmt->head->a, stmt->a->span);
   const char *last = is_in ? arena_printf(arena, "%d", (int)stmt->a->variable->length - 1)
-                           : text_of(arena, stmt->b->span);
+                           : text_of(arena, stmt->head->b, stmt->b->span);
   parts->start->shown = arena_printf(arena, "%s = %s", target, first);
   parts->condition->shown =
       arena_printf(arena, "%s %s %s", target, is_select ? "<" : "<=", last);

@@ -347,6 +347,11 @@ struct promela_label_list {
   uint32_t n, capacity;
 };
 
+/* The parts of a loop's head, each like promela_stmt.shown. */
+struct promela_head {
+  const char *target, *a, *b;
+};
+
 struct promela_stmt {
   enum promela_stmt_kind kind;
   struct span
@@ -354,7 +359,8 @@ struct promela_stmt {
   const struct promela_call *call;
   const char *code;  /* the statement on one line, macros and inline arguments in place; of
                         those with parts only the head ("if", "for (i : 1 .. N)") */
-  const char *shown; /* to readers of a run, where the span has more than this; or NULL */
+  const char *shown; /* to readers of a run, where the span has other text; or NULL */
+  const struct promela_head *head;  /* FOR, FOR_IN, SELECT */
   struct promela_label_list labels; /* in front of it, in order */
 
   bool sorted, random, peek; /* SEND, RECEIVE */

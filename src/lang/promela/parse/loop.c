@@ -13,14 +13,19 @@ static bool at_plain_number(struct promela_parser *p, enum promela_token_kind en
 }
 
 /* place : expr .. expr */
-static bool parse_range(struct promela_parser *p, struct promela_stmt *stmt) {
+static bool parse_range(struct promela_parser *p, struct promela_stmt *stmt,
+                        struct promela_head *head) {
   promela_advance(p);
+  uint32_t begin = p->log.n;
   const bool is_plain = at_plain_number(p, PROMELA_T_DOTS) && p->token.place.call == NULL;
   stmt->a = promela_parse_expr(p);
+  head->a = promela_shown(p, begin);
   if (stmt->a == NULL || !promela_expect(p, PROMELA_T_DOTS, "between the ends of the range"))
     return false;
   stmt->is_plain = is_plain && at_plain_number(p, PROMELA_T_CLOSE);
+  begin = p->log.n;
   stmt->b = promela_parse_expr(p);
+  head->b = promela_shown(p, begin);
   return stmt->b != NULL && promela_check_value(p, stmt->a, false) &&
          promela_check_value(p, stmt->b, false);
 }
@@ -116,14 +121,20 @@ static bool parse_head(struct promela_parser *p, struct promela_stmt *stmt) {
   promela_advance(p);
   if (!promela_expect(p, PROMELA_T_OPEN, "after this word"))
     return false;
+  struct promela_head *head = ARENA_NEW(p->tree, struct promela_head);
+  uint32_t begin = p->log.n;
+  stmt->head = head;
   stmt->target = promela_parse_place(p, stmt->kind == PROMELA_FOR);
+  head->target = promela_shown(p, begin);
   if (stmt->target == NULL)
     return false;
   if (stmt->kind == PROMELA_FOR && promela_at(p, PROMELA_T_NAME) &&
       promela_spells(&p->token, "in")) {
     stmt->kind = PROMELA_FOR_IN;
     promela_advance(p);
+    begin = p->log.n;
     stmt->a = promela_parse_place(p, true);
+    head->a = promela_shown(p, begin);
     if (stmt->a == NULL)
       return false;
     if (stmt->a->variable == NULL)
@@ -134,7 +145,7 @@ static bool parse_head(struct promela_parser *p, struct promela_stmt *stmt) {
     return false;
   } else if (!promela_at(p, PROMELA_T_COLON)) {
     return promela_unexpected(p, "':' and a range, first .. last");
-  } else if (!parse_range(p, stmt)) {
+  } else if (!parse_range(p, stmt, head)) {
     return false;
   }
   return promela_expect(p, PROMELA_T_CLOSE, "after the range") && check_index(p, stmt) &&

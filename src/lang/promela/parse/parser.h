@@ -114,7 +114,8 @@ struct promela_parser {
   struct span
       last_in_text; /* the same, in the text that is read: an inline's, not an argument's */
   enum promela_token_kind taken;
-  struct promela_tokens log; /* taken since the statement began */
+  struct promela_tokens log;   /* taken since the statement began */
+  struct promela_tokens shown; /* scratch space of promela_shown() */
   bool panic, stopped;
   struct promela_place note; /* of the last error, for its notes */
   bool has_note;
@@ -204,6 +205,9 @@ bool promela_deeper(struct promela_parser *);
 
 struct span promela_span_from(const struct promela_parser *, struct promela_place begin);
 const char *promela_logged(const struct promela_parser *, uint32_t begin);
+/* The logged tokens from `begin` on as a step shows them; NULL if none is an inline's argument,
+ * so that the source will do. */
+const char *promela_shown(struct promela_parser *, uint32_t begin);
 static inline struct promela_place promela_place_of(const struct promela_expr *e) {
   return (struct promela_place){.span = e->span, .call = e->call};
 }
