@@ -56,7 +56,7 @@ bool region_expand(struct region *r, uint64_t i, region_visit *visit, void *cont
 /* ---- ways ---------------------------------------------------------------------------------
  */
 
-static bool region_add(struct region *r, struct region_way *way, struct ts_event event) {
+bool region_add(struct region *r, struct region_way *way, struct ts_event event) {
   if (way->n == way->room) {
     struct ts_event *more =
         array_grow(r->worker->search->budget, BUDGET_OTHER, way->at, &way->room, sizeof *more);

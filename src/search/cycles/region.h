@@ -46,6 +46,8 @@ struct region_way {
   struct ts_event *at;
   uint64_t n, room;
 };
+/* False if memory ran out; then the region is stopped. */
+bool region_add(struct region *, struct region_way *, struct ts_event);
 void region_way_free(struct region *, struct region_way *);
 
 /* Adds a cycle to the way that begins and ends in state `start` and comes across all goals,

@@ -15,15 +15,16 @@
  *
  * With fairness a root also accumulates the processes that move or are disabled in its
  * component (fairness.h). That costs a second expansion, so it starts only when the component
- * has all marks: the states that were not surveyed yet are surveyed then, and from there on
- * each event adds its movers. A component with all goals has a weakly fair cycle. Whether it
- * has a strongly fair one is decided whenever the number of states has doubled, and when it is
- * complete.
+ * has all marks: its states are surveyed then, and from there on each event adds its movers. A
+ * component with all goals has a weakly fair cycle. Whether it has a strongly fair one is
+ * decided when it is complete, and whenever the number of states has doubled. At each doubling,
+ * the components with all marks are also probed (round_robin.h).
  */
 #include "search/engine.h"
 
 #include "search/cycles/fairness.h"
 #include "search/cycles/region.h"
+#include "search/cycles/round_robin.h"
 #include "store/room/save.h"
 
 #include "base/array.h"
@@ -32,6 +33,11 @@
 #include <string.h>
 
 #define DEAD UINT64_C(0xFFFFFFFF)
+
+enum {
+  PROBE_SHARE = 16,  /* of the events so far, at each doubling */
+  PROBE_EVENTS = 256 /* of the shortest run */
+};
 
 /* Stored in checkpoints; format 14 has only the first two. */
 enum root_stage { ROOT_TRIVIAL, ROOT_CYCLIC, ROOT_SURVEYED };
@@ -139,28 +145,34 @@ static bool find_lasso(struct scc *d, uint64_t start, uint64_t goals, struct reg
   return fine && region_cycle(r, start, goals, way);
 }
 
-static bool note_cycle(struct scc *d, uint64_t start, uint64_t goals) {
+/* Reports the path to the region's first state, followed by a way that ends in a cycle. */
+static bool note_lasso(struct scc *d, const struct region_way *way, uint64_t n_cycle) {
   struct worker *w = d->worker;
   struct budget *budget = w->search->budget;
+  const size_t bytes = (w->order->path(w->frontier, NULL) + way->n) * sizeof(struct ts_event);
+  struct ts_event *event = budget_alloc(budget, BUDGET_OTHER, bytes);
+  uint64_t stem = 0;
+  if (event == NULL)
+    return false;
+  w->order->path(w->frontier, event);
+  while (d->path.at[stem++] != d->base) {
+  }
+  memcpy(event + stem, way->at, way->n * sizeof *event);
+  const bool fine = worker_note_cycle(w, event, stem + way->n, n_cycle);
+  budget_free(budget, BUDGET_OTHER, event, bytes);
+  return fine;
+}
+
+static bool note_cycle(struct scc *d, uint64_t start, uint64_t goals) {
+  struct worker *w = d->worker;
   struct region_way way = {0};
-  uint64_t before = 0, stem = 0;
+  uint64_t before = 0;
   if (search_is_decided(w->search))
     return true;
   if (!worker_wants_cycle(w))
     return worker_note_cycle(w, NULL, 0, 0);
-  bool fine = find_lasso(d, start, goals, &way, &before);
-  const uint64_t path = w->order->path(w->frontier, NULL);
-  const size_t bytes = (path + way.n) * sizeof(struct ts_event);
-  struct ts_event *event = fine ? budget_alloc(budget, BUDGET_OTHER, bytes) : NULL;
-  fine = event != NULL;
-  if (fine) {
-    w->order->path(w->frontier, event);
-    while (d->path.at[stem++] != d->base) {
-    }
-    memcpy(event + stem, way.at, way.n * sizeof *event);
-    fine = worker_note_cycle(w, event, stem + way.n, way.n - before);
-    budget_free(budget, BUDGET_OTHER, event, bytes);
-  }
+  const bool fine =
+      find_lasso(d, start, goals, &way, &before) && note_lasso(d, &way, way.n - before);
   region_way_free(&d->region, &way);
   return fine || w->search->stop;
 }
@@ -198,11 +210,47 @@ static bool is_strong(const struct scc *d) {
   return d->worker->search->options->fairness == SEARCH_STRONG;
 }
 
-/* If memory is short, a component just waits until it is complete. */
-static void judge_live(struct scc *d) {
-  for (uint64_t i = 0; i < d->n_roots && !d->worker->search->stop; i++)
+static bool is_over(const struct scc *d) {
+  return d->worker->search->stop || search_is_decided(d->worker->search);
+}
+
+/* Follows run number k from a root, with at most `most` events; returns how many it fired. */
+static uint64_t probe_root(struct scc *d, const struct root *root, uint64_t k, uint64_t most) {
+  const uint64_t seed = k == 1 ? 0 : d->worker->figures.stored + k;
+  struct region_way way = {0};
+  uint64_t unused = most;
+  set_region(d, root->number, end_of(d, root));
+  const uint64_t n_cycle = round_robin_probe(d->fair, &d->region, seed, &unused, &way);
+  if (n_cycle > 0)
+    (void)note_lasso(d, &way, n_cycle);
+  region_way_free(&d->region, &way);
+  return most - unused;
+}
+
+/* Takes the roots with all marks in turn. Run k may be twice as long for each factor 2 of k, so
+ * all lengths get equal shares. */
+static void probe(struct scc *d) {
+  uint64_t left = d->worker->figures.events / PROBE_SHARE, k = 0;
+  do {
+    for (uint64_t i = 0; i < d->n_roots && left > 0 && !is_over(d); i++)
+      if (has_cycle_with(&d->root[i], d->marks)) {
+        const uint64_t most = (uint64_t)PROBE_EVENTS << __builtin_ctzll(++k);
+        left -= probe_root(d, &d->root[i], k, most < left ? most : left);
+      }
+    const uint64_t passing = d->n_roots / PROBE_SHARE; /* the cost of this loop */
+    left -= passing < left ? passing : left;
+  } while (k > 0 && left > 0 && !is_over(d));
+}
+
+/* None of this is needed for the verdict, so it is passed over if memory is short. A probe must
+ * not go beyond a depth bound, or disturb memory that the model keeps outside its states. */
+static void look_early(struct scc *d) {
+  for (uint64_t i = 0; is_strong(d) && i < d->n_roots && !is_over(d); i++)
     if (has_cycle_with(&d->root[i], d->goals))
       (void)judge(d, &d->root[i]);
+  if (d->worker->search->options->limit.depth == 0 && d->ts->remembers == NULL &&
+      d->ts->memory == NULL)
+    probe(d);
 }
 
 /* ---- the path -----------------------------------------------------------------------------
@@ -216,8 +264,8 @@ static bool entered(void *context, const struct open *top, const struct rows *ro
     if (d->live.n + 1 >= DEAD || !worker_relieve(d->worker))
       return false;
   const uint64_t stored = d->worker->figures.stored;
-  if (d->is_early && is_strong(d) && (stored & (stored - 1)) == 0)
-    judge_live(d);
+  if (d->is_early && (stored & (stored - 1)) == 0)
+    look_early(d);
   const uint64_t enter = goals_of(d, top, rows->batch.edge[i].event);
   d->live.at[d->live.n++] = rows->ref[i];
   d->path.at[d->path.n++] = d->live.n;

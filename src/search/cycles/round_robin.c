@@ -1,0 +1,181 @@
+/* round_robin.c - a probe for fair cycles. See round_robin.h.
+ *
+ * A process always prefers the same of its events, so a run soon repeats. Brent's algorithm
+ * notices that: it compares each state with an anchor, which moves on at doubling distances.
+ */
+#include "search/cycles/round_robin.h"
+
+#include "base/bits.h"
+
+#include <string.h>
+
+struct state {
+  uint8_t *row;
+  uint32_t length;
+};
+
+/* What the events since the anchor have come across. */
+struct lap {
+  uint64_t length, goals, enabled, disabled;
+};
+
+/* The best event of a state so far; lower distances and ranks win. */
+struct choice {
+  struct ts_event event;
+  uint64_t movers, rank;
+  uint32_t distance; /* from the process whose turn it is to the next one that moves */
+};
+
+#define NO_CHOICE UINT32_MAX
+
+struct probe {
+  struct fair *fair;
+  struct region *region;
+  const struct ts *ts;
+  uint64_t seed, fired;
+  uint32_t turn, anchor_turn; /* the goal of a process */
+  struct state now, next, anchor;
+  uint8_t *spare; /* a row */
+  struct lap lap;
+};
+
+static uint32_t distance_of(const struct probe *p, uint64_t movers) {
+  const uint64_t rotated = movers >> p->turn | movers << ((FAIR_GOALS - p->turn) % FAIR_GOALS);
+  return movers == 0 ? FAIR_GOALS : (uint32_t)__builtin_ctzll(rotated);
+}
+
+static uint64_t rank_of(const struct probe *p, struct ts_event event) {
+  uint64_t key = (uint64_t)event.action << 32 | event.choice, seed = p->seed;
+  if (seed == 0)
+    return key;
+  key ^= bits_next_random(&seed);
+  return bits_next_random(&key);
+}
+
+static int32_t fire(struct probe *p, struct state from, struct ts_event *cursor,
+                    struct ts_batch *batch) {
+  batch->n = 0;
+  batch->tick = worker_tick;
+  batch->context = p->region->worker;
+  const int32_t more =
+      ts_code(p->ts)->successors(p->ts, from.row, from.length, cursor, NULL, batch);
+  if (more == 2)
+    batch->n = 0;
+  p->fired += batch->n + 1;
+  p->region->worker->clock.work += batch->n + 1;
+  return more;
+}
+
+/* False if the claim rejects the state. */
+static bool goes_on(struct probe *p, struct state state) {
+  struct ts_edge edge;
+  struct ts_event cursor = {0, 0};
+  struct ts_batch one = {
+      .edge = &edge, .rows = p->spare, .stride = ts_stride(p->ts->shape), .capacity = 1};
+  (void)fire(p, state, &cursor, &one);
+  return one.n > 0;
+}
+
+/* Chooses the next event and writes its successor to p->next. Faults are left to the search. */
+static struct choice choose(struct probe *p, uint64_t *enabled) {
+  struct rows *rows = &p->region->rows;
+  struct ts_batch batch = rows->batch;
+  struct choice best = {.distance = NO_CHOICE};
+  struct ts_event cursor = {0, 0};
+  for (int32_t more = 1; more == 1;) {
+    more = fire(p, p->now, &cursor, &batch);
+    for (uint32_t i = 0; i < batch.n; i++) {
+      const struct ts_edge *edge = &batch.edge[i];
+      const struct state to = {rows_at(rows, i), edge->length};
+      const uint64_t movers = fair_movers(p->fair, p->now.row, p->now.length, edge->event);
+      const struct choice c = {edge->event, movers, rank_of(p, edge->event),
+                               distance_of(p, movers)};
+      const bool wins =
+          c.distance != best.distance ? c.distance < best.distance : c.rank < best.rank;
+      *enabled |= movers;
+      if (wins && edge->kind == TS_FINE && goes_on(p, to)) {
+        best = c;
+        ts_copy(p->ts->shape, p->next.row, to.row, to.length);
+        p->next.length = to.length;
+      }
+    }
+  }
+  return best;
+}
+
+/* False if the run ends here. */
+static bool step(struct probe *p, struct region_way *way) {
+  struct worker *w = p->region->worker;
+  const struct state from = p->now;
+  uint64_t enabled = 0;
+  const struct choice c = choose(p, &enabled);
+  if (w->clock.work >= w->clock.next)
+    worker_check_limits(w);
+  if (c.distance == NO_CHOICE || w->search->stop || !region_add(p->region, way, c.event))
+    return false;
+  p->lap.length++;
+  p->lap.goals |= c.movers | ts_code(p->ts)->marks(p->ts, from.row, from.length, c.event);
+  p->lap.enabled |= enabled;
+  p->lap.disabled |= ~enabled;
+  if (c.movers != 0)
+    p->turn = (p->turn + c.distance + 1) % FAIR_GOALS;
+  p->now = p->next;
+  p->next = from;
+  return true;
+}
+
+static bool is_fair(const struct probe *p) {
+  const bool weak = p->region->worker->search->options->fairness == SEARCH_WEAK;
+  const uint64_t excused = weak ? p->lap.disabled : ~p->lap.enabled;
+  const uint64_t marks = bits_lowest(p->ts->shape->n_marks);
+  return (fair_goals(p->fair) & ~p->lap.goals & (marks | ~excused)) == 0;
+}
+
+static void set_anchor(struct probe *p) {
+  memcpy(p->anchor.row, p->now.row, p->now.length);
+  p->anchor.length = p->now.length;
+  p->anchor_turn = p->turn;
+  p->lap = (struct lap){0};
+}
+
+static uint64_t follow(struct probe *p, uint64_t events, struct region_way *way) {
+  set_anchor(p);
+  for (uint64_t most = 2; p->fired < events && step(p, way);) {
+    const bool is_back = p->now.length == p->anchor.length &&
+                         memcmp(p->now.row, p->anchor.row, p->now.length) == 0;
+    if (is_back && is_fair(p))
+      return p->lap.length;
+    if (is_back && p->turn == p->anchor_turn)
+      break;
+    if (p->lap.length == most) {
+      set_anchor(p);
+      most *= 2;
+    }
+  }
+  return 0;
+}
+
+uint64_t round_robin_probe(struct fair *fair, struct region *r, uint64_t seed, uint64_t *events,
+                           struct region_way *way) {
+  struct search *s = r->worker->search;
+  const size_t stride = ts_stride(s->shape);
+  uint8_t *rows = budget_alloc(s->budget, BUDGET_OTHER, 4 * stride);
+  if (rows == NULL) {
+    *events = 0;
+    return 0;
+  }
+  memset(rows, 0, 4 * stride);
+  struct probe p = {.fair = fair,
+                    .region = r,
+                    .ts = s->ts,
+                    .seed = seed,
+                    .now.row = rows,
+                    .next.row = rows + stride,
+                    .anchor.row = rows + 2 * stride,
+                    .spare = rows + 3 * stride};
+  p.now.length = s->store_kind->get(r->worker->store, r->name(r->context, 0), rows);
+  const uint64_t length = follow(&p, *events, way);
+  *events -= p.fired < *events ? p.fired : *events;
+  budget_free(s->budget, BUDGET_OTHER, rows, 4 * stride);
+  return length;
+}
