@@ -1,0 +1,216 @@
+#!/usr/bin/env python3
+"""The command line, end to end: fair cycles found early, and what the reports say about a lasso.
+
+    lassos.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
+"""
+
+import json
+import re
+import sys
+from pathlib import Path
+
+import browser
+from harness import main
+
+HUGE = "byte a, b, c, d; bit done, t, u; chan r = [0] of { bit };\nltl served { <> done }\n"
+COUNTERS = ":: a++ :: b++ :: c++ :: d++"
+
+WAITERS = """bit go, turn;
+active proctype Blocked() { go }
+active proctype Ready() { skip; skip }
+active proctype Often() { turn == 1; go }
+active proctype Busy() { do :: turn = 1 - turn od }
+ltl served { <> go }
+"""
+
+
+def semaphore(t):
+    return t.file("m.pml", (Path(t.source) / "tests/faults/inputs/semaphore.pml").read_text())
+
+
+def first_line(done):
+    return done.stdout.splitlines()[0]
+
+
+def fair_violation(t, text, fairness, states):
+    """`cairn trail` refuses a cycle that is not as fair as its file says."""
+    t.file("m.pml", text)
+    answer = t.check("m.pml", "--claim", "served", "--fairness", fairness, "--max-states", str(states), status=1)
+    assert first_line(t.run("trail", "m.pml", "m.trail")).endswith(f", under {fairness} fairness")
+    return answer
+
+
+def check_a_weakly_fair_cycle_is_found_when_it_closes(t):
+    idle = f"active proctype Idle() {{ do :: t = !t {COUNTERS} od }}\n"
+    for others in ["", "active proctype Waits() { done }\n"]:
+        answer = fair_violation(t, HUGE + others + idle, "weak", 1000)
+        assert (answer["states"]["stored"], answer["cycle"]["length"]) == (3, 2), answer["states"]
+    receiver = "active proctype Receiver() { do :: r?_ od }\n"
+    sender = f"active proctype Sender() {{ do :: r!1 {COUNTERS} od }}\n"
+    answer = fair_violation(t, HUGE + receiver + sender, "weak", 1000)
+    assert answer["states"]["stored"] == 2 and answer["cycle"] == {"length": 1, "idle": [], "excluded_by": None}
+
+
+def check_a_strongly_fair_cycle_is_found_in_a_large_component(t):
+    """Only the cycle of u with t == 0 never enables Finish. A depth bound switches the probe off."""
+    t.file("m.pml", HUGE + "active proctype Finish() { atomic { t -> done = 1 } }\n"
+           f"active proctype Idle() {{ do :: t = !t :: u = !u {COUNTERS} od }}\n")
+    answer = t.check("m.pml", "--claim", "served", "--fairness", "strong", "--max-states", "1000",
+                     "--max-depth", "1000", status=1)
+    assert answer["cycle"]["idle"] == [{"process": "Finish[0]", "enabled": 0}], answer["cycle"]
+
+
+def check_processes_that_the_search_leaves_for_last_take_turns(t):
+    text = (HUGE + "active proctype Other() { do :: u = !u od }\n"
+            f"active proctype Idle() {{ do :: t = !t {COUNTERS} od }}\n")
+    for fairness in ["weak", "strong"]:
+        assert fair_violation(t, text, fairness, 10000)["cycle"]["idle"] == []
+
+
+def check_unfair_cycles_of_a_large_component_are_no_errors(t):
+    idle = "active proctype Idle() { do :: t = !t :: a++ :: b = (b + 1) % 20 od }\n"
+    for guard, fairness, status in [("true", "weak", 0), ("t", "weak", 1), ("true", "strong", 0), ("t", "strong", 1)]:
+        t.file("m.pml", HUGE + f"active proctype Finish() {{ atomic {{ {guard} -> done = 1 }} }}\n" + idle)
+        t.check("m.pml", "--claim", "served", "--fairness", fairness, status=status)
+    t.file("m.pml", HUGE + "active proctype Finish() { atomic { t -> done = 1 } }\n"
+           "active proctype Idle() { do :: d_step { t = !t; a++ } :: d_step { t = !t; b = (b + 1) % 20 } od }\n")
+    t.check("m.pml", "--claim", "served", "--fairness", "weak", status=1)
+    t.check("m.pml", "--claim", "served", "--fairness", "strong")
+
+
+def check_verdicts_name_the_fairness(t):
+    model = semaphore(t)
+    lines = t.run("check", model, "--fairness", "strong", "-q").stdout.splitlines()
+    assert [line.endswith(", under strong fairness") for line in lines] == [True, False, False, True], lines
+    answer = t.check(model, "--fairness", "strong")
+    assert [answer["fairness"], *(c["fairness"] for c in answer["claims"])] == ["strong", None, None, "strong"]
+    cut = t.run("check", model, "--claim", "nostarve", "--fairness", "strong", "--max-states", "5", status=3)
+    assert first_line(cut).endswith(", under strong fairness")
+    assert t.check(model, status=1)["fairness"] is None
+    assert "fairness" not in first_line(t.run("trail", model, "m.trail"))
+
+
+def check_a_finite_counterexample_assumes_no_fairness(t):
+    t.file("m.pml", "bit done; active proctype P() { assert(done) }\nltl served { <> done }\n")
+    assert "fairness" not in first_line(t.run("check", "m.pml", "--claim", "served", "--fairness", "weak", status=1))
+    assert "fairness" not in (t.folder / "m.trail").read_text()
+
+
+def check_trails_record_the_fairness(t):
+    model = semaphore(t)
+    verdict = first_line(t.run("check", model, "--claim", "nostarve", "--fairness", "weak", status=1))
+    assert verdict.endswith(", under weak fairness") and verdict == first_line(t.run("trail", model, "m.trail"))
+    assert json.loads(t.run("trail", "--json", "-", model, "m.trail").stdout)["fairness"] == "weak"
+    text = (t.folder / "m.trail").read_text()
+    assert text.startswith("cairn trail 4\n") and "\nfairness weak\n" in text, text
+    for old, new, says in [("fairness weak", "fairness strong", "does not have the fairness"),
+                           ("fairness weak", "fairness fine", "'weak' or 'strong'"),
+                           ("trail 4", "trail 3", "damaged")]:
+        t.error("trail", model, t.file("bad.trail", text.replace(old, new)), says=says)
+
+
+def check_a_trail_under_the_rules_of_format_3_records_the_fairness(t):
+    """As it is written after a checkpoint of format 14."""
+    compat = Path(t.source) / "tests/compat"
+    model = t.file("workers.pml", (compat / "models/workers.pml").read_bytes())
+    old = (compat / "golden/c9a53667/workers-auto-strong.trail").read_text()
+    new = old.replace("trail 3", "trail 4").replace("\nmerge\n", "\nlegacy\nmerge\n")
+    new = new.replace("\ninitial ", "\nfairness strong\ninitial ")
+    assert "\nlegacy\n" in new
+    before = t.run("trail", model, t.file("old.trail", old)).stdout
+    after = t.run("trail", model, t.file("new.trail", new)).stdout
+    assert after == before.replace("\n", ", under strong fairness\n", 1)
+
+
+def check_a_lasso_says_who_never_moves(t):
+    t.file("m.pml", WAITERS)
+    done = t.run("check", "m.pml", "--claim", "served", status=1)
+    assert """
+      in the cycle:
+        throughout: go is false
+        Blocked[0] never moves, and cannot: it is blocked in every state
+        Ready[1] never moves, although it could in every state
+        Often[2] never moves, although it could in 1 of the 2 states
+      this run is unfair: --fairness weak excludes it
+""" in done.stdout, done.stdout
+    assert t.check("m.pml", "--claim", "served", status=1)["cycle"] == {
+        "length": 2, "excluded_by": "weak",
+        "idle": [{"process": "Blocked[0]", "enabled": 0}, {"process": "Ready[1]", "enabled": 2},
+                 {"process": "Often[2]", "enabled": 1}]}
+    done = t.run("check", "m.pml", "--claim", "served", "--fairness", "strong", status=1)
+    assert "Often[2] never moves, and cannot" in done.stdout and "excludes" not in done.stdout, done.stdout
+    done = t.run("check", semaphore(t), "--claim", "nostarve", "--fairness", "weak", "--force", status=1)
+    assert "weakly fair, but strongly unfair: --fairness strong excludes it" in done.stdout, done.stdout
+
+
+def check_idle_processes_are_those_that_exist(t):
+    t.file("m.pml", "bit go, t; proctype A() { go } proctype B() { do :: t = !t od }\n"
+           "init { if :: go -> run B() :: else -> run A() fi; run B(); go; run A() }\nltl served { <> go }\n")
+    idle = t.check("m.pml", "--claim", "served", status=1)["cycle"]["idle"]
+    assert [p["process"] for p in idle] == [":init:[0]", "A[1]"], idle
+    t.file("m.dve", "process P { state a; init a; trans a -> a {}; }\n"
+           "process Q { state a, b; init a; trans a -> b {}; }\nsystem async;\n")
+    assert t.check("m.dve", "--ltl", "<> Q.b", status=1)["cycle"]["idle"] == [{"process": "Q", "enabled": 1}]
+
+
+def check_propositions_replace_the_state_of_the_claim(t):
+    done = t.run("check", semaphore(t), "--claim", "nostarve", status=1)
+    assert re.findall("propositions: (.*)", done.stdout) == ["P[0]@try is false, P[0]@cs is false", "P[0]@try is true"]
+    assert not re.search(r"claim(:| =) \d", done.stdout), done.stdout
+
+
+def check_propositions_have_the_value_of_their_text(t):
+    t.file("m.pml", """byte x;
+#define not_one !(x == 1)
+#define two (x == 2)
+#define BOTH (<> (x == 3) || <> (x == 4))
+active proctype P() { do :: x = (x + 1) % 3 od }
+ltl f { <>[] not_one || <>[] !two || BOTH || <> !(x < 5) }
+""")
+    meaning = {"x == 1": {1}, "two": {2}, "x == 3": set(), "x == 4": set(), "(x < 5)": {0, 1, 2}}
+    run = t.check("m.pml", "--claim", "f", status=1)["counterexample"]
+    assert run["propositions"] == list(meaning), run["propositions"]
+    for i, values in enumerate([run["initial_propositions"], *(s["propositions"] for s in run["steps"])]):
+        assert values == [i % 3 in holds for holds in meaning.values()], (i, values)
+
+
+def check_a_proposition_without_a_value(t):
+    t.file("m.pml", "byte i, a[1]; active proctype P() { i++; i++ }\nltl f { <> a[i] }\n")
+    assert "propositions: a[i] is undefined" in t.run("check", "m.pml", "--claim", "f", status=1).stdout
+    assert t.check("m.pml", "--claim", "f", status=1)["counterexample"]["steps"][0]["propositions"] == [None]
+
+
+def check_the_page_shades_the_steps_that_repeat(t):
+    if browser.find() is None:
+        print("SKIP the page is not opened: there is no chromium")
+        return
+    error = t.check(semaphore(t), "--claim", "nostarve", "--fairness", "weak", status=1)["error"]
+    t.run("trail", "--html", "p.html", "m.pml", "m.trail")
+    with browser.Browser(t.folder / "p.html") as b:
+        shaded = b.value("[...document.querySelectorAll('#steps li:not(.now)')].filter(li => "
+                         "getComputedStyle(li).backgroundColor !== 'rgba(0, 0, 0, 0)')"
+                         ".map(li => +li.firstChild.textContent)")
+        assert error["cycle_start"] > 0 and shaded == list(range(error["cycle_start"] + 1, error["length"] + 1))
+        b.key("End")
+        text = b.value("document.getElementById('facts').innerText")
+        assert re.search(r"P\[0\]@try\s+true", text) and "claim" not in text, text
+        assert "P[0] never moves, although it could in 2 of the 6 states" in text and "--fairness strong" in text
+        assert b.value("document.getElementById('verdict').textContent").endswith("under weak fairness")
+
+
+def check_steps_in_an_inline_show_the_arguments(t):
+    t.file("m.pml", """#define N 2
+#define BUMP v++
+byte y, a[4]; chan c = [1] of { byte };
+inline inner(v, k) { v = k * N; BUMP; c!v; printf("v\x1b %d", v) }
+inline outer(w, n) { inner(a[w], (n + 1)); for (y : w .. n - 1) { skip }; select(y : w .. w); assert(n < w) }
+active proctype P() { outer(1, N) }
+""")
+    steps = t.check("m.pml", status=1)["counterexample"]["steps"]
+    assert [m["statement"] for s in steps for m in s["moves"]] == [
+        "a[1] = (N + 1) * N", "a[1]++", "c!a[1]", 'printf("v? %d", a[1])', "y = 1", "y <= N - 1", "skip", "y++",
+        "y > N - 1", "select(y : 1 .. 1): y = 1", "assert(N < 1)"], steps
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))
