@@ -188,7 +188,9 @@ struct ir_piece;
  * these parts are to be read only of a kind that has them. `a` and `b` are NULL where there is
  * none. */
 struct ir_expr {
-  enum ir_expr_kind kind;
+  enum ir_expr_kind kind : 16;
+  bool
+      is_argument : 1; /* of an inline: the spans of expressions around it are not their text */
   union {
     int32_t value;
     uint32_t location;
@@ -271,6 +273,8 @@ static inline uint32_t ir_type_bits(const struct ir_type *type) {
 /* A value as so many bits keep it, from 0 to 32. */
 int32_t ir_cut(int32_t value, uint32_t bits, bool is_signed);
 
+/* True if it contains an argument of an inline. */
+bool ir_expr_has_argument(const struct ir_expr *);
 /* An expression in the notation of C, for messages. Arena-owned. */
 const char *ir_expr_text(struct arena *, const struct ir_expr *);
 

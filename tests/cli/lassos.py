@@ -212,5 +212,13 @@ active proctype P() { outer(1, N) }
         "y > N - 1", "select(y : 1 .. 1): y = 1", "assert(N < 1)"], steps
 
 
+def check_a_blocked_step_in_an_inline_shows_the_arguments(t):
+    t.file("m.pml", "byte sem[2];\ninline wait(s) { s > 0 }\ninline take(i) { 1 < sem[i] }\n"
+           "active proctype P() { wait(sem[0]) }\nactive proctype Q() { take(1) }\n")
+    waits = [p["waits"][0] for p in t.check("m.pml", status=1)["stuck"]]
+    assert [(w["statement"], w["needs"]) for w in waits] == [
+        ("sem[0] > 0", "sem[0] > 0, is 0"), ("1 < sem[1]", "1 < sem[1], is 0")], waits
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

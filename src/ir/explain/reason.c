@@ -13,7 +13,7 @@
 #define REASON_MOST  8u   /* values that are listed */
 
 const char *reason_text(struct arena *arena, const struct ir_expr *x) {
-  return x->span.source != NULL && x->kind != IR_AT
+  return x->span.source != NULL && x->kind != IR_AT && !ir_expr_has_argument(x)
              ? source_squeeze(arena, x->span, REASON_WIDTH)
              : ir_expr_text(arena, x);
 }

@@ -14,6 +14,7 @@ struct writer {
   struct arena *arena;
   char *at;
   uint32_t n, capacity;
+  bool is_inlined; /* it stands in for source text: plain local names, symbolic constants */
 };
 
 struct operator_text {
@@ -38,7 +39,7 @@ static void put(struct writer *w, const char *text) {
 static void put_expr(struct writer *w, const struct ir_expr *e, int outer);
 
 static void put_variable(struct writer *w, const struct ir_expr *e) {
-  if (e->variable->owner) {
+  if (e->variable->owner && !w->is_inlined) {
     put(w, e->variable->owner->name);
     put(w, ".");
   }
@@ -73,6 +74,17 @@ static void put_leaf(struct writer *w, const struct ir_expr *e) {
   }
 }
 
+/* The name of the constant that a variable is compared with, or NULL. */
+static const char *compared_name(const struct ir_expr *e) {
+  if ((e->kind != IR_EQ && e->kind != IR_NE) || e->b->kind != IR_CONST ||
+      (e->a->kind != IR_VARIABLE && e->a->kind != IR_ELEMENT))
+    return NULL;
+  const struct ir_type *type = e->a->variable->type;
+  return type->values != NULL && (uint32_t)e->b->value < type->n_values
+             ? type->values[e->b->value]
+             : NULL;
+}
+
 static void put_operands(struct writer *w, const struct ir_expr *e) {
   const struct operator_text *op = &operators[e->kind];
   if (!e->b) {
@@ -84,7 +96,11 @@ static void put_operands(struct writer *w, const struct ir_expr *e) {
   put(w, " ");
   put(w, op->sign);
   put(w, " ");
-  put_expr(w, e->b, op->precedence + 1);
+  const char *name = w->is_inlined ? compared_name(e) : NULL;
+  if (name != NULL)
+    put(w, name);
+  else
+    put_expr(w, e->b, op->precedence + 1);
   if (e->kind == IR_COND) {
     put(w, " : ");
     put_expr(w, e->c, op->precedence + 1);
@@ -136,8 +152,13 @@ static void put_expr(struct writer *w, const struct ir_expr *e, int outer) {
   put(w, brackets ? ")" : "");
 }
 
+bool ir_expr_has_argument(const struct ir_expr *e) {
+  return e != NULL && (e->is_argument || ir_expr_has_argument(e->a) ||
+                       ir_expr_has_argument(e->b) || ir_expr_has_argument(ir_third(e)));
+}
+
 const char *ir_expr_text(struct arena *arena, const struct ir_expr *e) {
-  struct writer w = {.arena = arena};
+  struct writer w = {.arena = arena, .is_inlined = ir_expr_has_argument(e)};
   put_expr(&w, e, -1);
   if (w.n >= TEXT_MOST)
     return arena_printf(arena, "%.*s…", (int)w.n, w.at);

@@ -410,7 +410,7 @@ static struct ir_expr *lower_sign(struct promela_lower *l, const struct promela_
   return x;
 }
 
-struct ir_expr *lower_expr(struct promela_lower *l, const struct promela_expr *e) {
+static struct ir_expr *lower_kind(struct promela_lower *l, const struct promela_expr *e) {
   switch (e->kind) {
   case PROMELA_CONST:
     return lower_constant(l, e->value, e->span);
@@ -440,4 +440,13 @@ struct ir_expr *lower_expr(struct promela_lower *l, const struct promela_expr *e
       return binary(l, e);
     return lower_other(l, e);
   }
+}
+
+struct ir_expr *lower_expr(struct promela_lower *l, const struct promela_expr *e) {
+  struct ir_expr *lowered = lower_kind(l, e);
+  while (e->kind == PROMELA_FIELD && e->call == l->call)
+    e = e->b;
+  if (l->call != NULL && e->call != l->call)
+    lowered->is_argument = true;
+  return lowered;
 }

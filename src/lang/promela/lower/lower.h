@@ -47,6 +47,7 @@ struct promela_lower {
   bool *used;                       /* and whether a process looks at it or assigns to it */
   bool in_claim;                    /* a claim or formula is being scanned or lowered */
   const struct ir_process *process; /* whose steps are lowered now, or NULL */
+  const struct promela_call *call;  /* the inline that the current step is in, or NULL */
   struct lower_channels channels;
   uint32_t *symbol_base; /* by index of the set of names: where its table begins */
   struct ir_type *mtype; /* by index of the set of names: its type */

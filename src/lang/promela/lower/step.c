@@ -234,8 +234,10 @@ void lower_step(struct promela_lower *l, const struct flow_node *node, struct ir
   edge->called = lower_called(node->stmt);
   if (node->kind == FLOW_END)
     edge->flags |= IR_ENDS;
+  l->call = node->stmt->call;
   if (node->kind == FLOW_STEP)
     lower_statement(l, node->stmt, edge, &list);
+  l->call = NULL;
   edge->effect = list.at;
   edge->n_effects = list.n;
 }
