@@ -200,15 +200,15 @@ def check_the_page_shades_the_steps_that_repeat(t):
 
 def check_steps_in_an_inline_show_the_arguments(t):
     t.file("m.pml", """#define N 2
-#define BUMP v++
+#define BUMP(x) x++
 byte y, a[4]; chan c = [1] of { byte };
-inline inner(v, k) { v = k * N; BUMP; c!v; printf("v\x1b %d", v) }
+inline inner(v, k) { v = k * N; BUMP(v); c!v; printf("v\x1b %d", v) }
 inline outer(w, n) { inner(a[w], (n + 1)); for (y : w .. n - 1) { skip }; select(y : w .. w); assert(n < w) }
 active proctype P() { outer(1, N) }
 """)
     steps = t.check("m.pml", status=1)["counterexample"]["steps"]
     assert [m["statement"] for s in steps for m in s["moves"]] == [
-        "a[1] = (N + 1) * N", "a[1]++", "c!a[1]", 'printf("v? %d", a[1])', "y = 1", "y <= N - 1", "skip", "y++",
+        "a[1] = (N + 1) * N", "BUMP(a[1])", "c!a[1]", 'printf("v? %d", a[1])', "y = 1", "y <= N - 1", "skip", "y++",
         "y > N - 1", "select(y : 1 .. 1): y = 1", "assert(N < 1)"], steps
 
 

@@ -162,8 +162,9 @@ active proctype P() {
 def check_macros_are_shown_whole(t):
     t.file("m.pml", MACROS)
     lines = [line.rstrip() for line in t.run("check", "m.pml", status=1).stdout.splitlines()]
-    for text in ("x = INC(x)", "ADD(x, 1)", "x = ID(x)", "ADD(q, 1)", "ID(INC(x)) == 4", "assert(x == 0)"):
-        assert sum(line.endswith("  " + text) for line in lines) == 1, (text, lines)
+    texts = ["x = INC(x)", "ADD(x, 1)", "x = ID(x)", "ADD(x, 1)", "ID(INC(x)) == 4", "assert(x == 0)"]
+    for text in texts:
+        assert sum(line.endswith("  " + text) for line in lines) == texts.count(text), (text, lines)
 
 
 CHANNELS = """mtype = { red, green };

@@ -230,6 +230,7 @@ void lower_step(struct promela_lower *l, const struct flow_node *node, struct ir
   edge->span = node->stmt->span;
   if (node->stmt->shown != NULL) /* of the tree, which is gone before the model is */
     edge->shown = arena_text(l->arena, node->stmt->shown, strlen(node->stmt->shown));
+  edge->has_arguments = node->stmt->has_arguments;
   edge->call = node->stmt->call;
   edge->called = lower_called(node->stmt);
   if (node->kind == FLOW_END)

@@ -42,12 +42,18 @@ struct promela_variables {
   uint32_t n, capacity;
 };
 
+struct promela_argument {
+  const char *parameter, *text;
+};
+
 /* One use of an inline. */
 struct promela_call {
   const char *name; /* of the inline */
   struct span span; /* name and arguments, where it is called */
   struct span definition;
-  const struct promela_call *outer; /* the call that this one is inside of, or NULL */
+  const struct promela_call *outer;        /* the call that this one is inside of, or NULL */
+  const struct promela_argument *argument; /* only as long as the tree */
+  uint32_t n_arguments;
 };
 
 /* ---- types ------------------------------------------------------------------- */
@@ -365,6 +371,7 @@ struct promela_stmt {
 
   bool sorted, random, peek; /* SEND, RECEIVE */
   bool is_plain;             /* SELECT: both ends are written as numbers, outside of inlines */
+  bool has_arguments;        /* `shown` is the span's text with an inline's arguments */
   bool at_start;             /* DECLARE: no statement is before it in the proctype */
   const struct promela_call *inlined; /* BLOCK: the body of this call */
   struct promela_expr *target, *a, *b;

@@ -19,13 +19,13 @@ static bool parse_range(struct promela_parser *p, struct promela_stmt *stmt,
   uint32_t begin = p->log.n;
   const bool is_plain = at_plain_number(p, PROMELA_T_DOTS) && p->token.place.call == NULL;
   stmt->a = promela_parse_expr(p);
-  head->a = promela_shown(p, begin);
+  head->a = promela_shown_part(p, begin);
   if (stmt->a == NULL || !promela_expect(p, PROMELA_T_DOTS, "between the ends of the range"))
     return false;
   stmt->is_plain = is_plain && at_plain_number(p, PROMELA_T_CLOSE);
   begin = p->log.n;
   stmt->b = promela_parse_expr(p);
-  head->b = promela_shown(p, begin);
+  head->b = promela_shown_part(p, begin);
   return stmt->b != NULL && promela_check_value(p, stmt->a, false) &&
          promela_check_value(p, stmt->b, false);
 }
@@ -125,7 +125,7 @@ static bool parse_head(struct promela_parser *p, struct promela_stmt *stmt) {
   uint32_t begin = p->log.n;
   stmt->head = head;
   stmt->target = promela_parse_place(p, stmt->kind == PROMELA_FOR);
-  head->target = promela_shown(p, begin);
+  head->target = promela_shown_part(p, begin);
   if (stmt->target == NULL)
     return false;
   if (stmt->kind == PROMELA_FOR && promela_at(p, PROMELA_T_NAME) &&
@@ -134,7 +134,7 @@ static bool parse_head(struct promela_parser *p, struct promela_stmt *stmt) {
     promela_advance(p);
     begin = p->log.n;
     stmt->a = promela_parse_place(p, true);
-    head->a = promela_shown(p, begin);
+    head->a = promela_shown_part(p, begin);
     if (stmt->a == NULL)
       return false;
     if (stmt->a->variable == NULL)

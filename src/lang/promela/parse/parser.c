@@ -152,5 +152,6 @@ void promela_end_stmt(struct promela_parser *p, struct promela_stmt *stmt) {
   if (p->last_in_text.source == stmt->span.source && p->last_in_text.end > stmt->span.end)
     stmt->span.end = p->last_in_text.end;
   stmt->code = promela_join(p->tree, p->log.at, p->log.n, false);
-  stmt->shown = promela_shown(p, 0);
+  stmt->shown = promela_shown(p, stmt);
+  stmt->has_arguments = stmt->shown != NULL;
 }

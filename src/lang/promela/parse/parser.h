@@ -115,7 +115,7 @@ struct promela_parser {
       last_in_text; /* the same, in the text that is read: an inline's, not an argument's */
   enum promela_token_kind taken;
   struct promela_tokens log;   /* taken since the statement began */
-  struct promela_tokens shown; /* scratch space of promela_shown() */
+  struct promela_tokens shown; /* scratch space of shown.c */
   bool panic, stopped;
   struct promela_place note; /* of the last error, for its notes */
   bool has_note;
@@ -205,9 +205,14 @@ bool promela_deeper(struct promela_parser *);
 
 struct span promela_span_from(const struct promela_parser *, struct promela_place begin);
 const char *promela_logged(const struct promela_parser *, uint32_t begin);
-/* The logged tokens from `begin` on as a step shows them; NULL if none is an inline's argument,
- * so that the source will do. */
-const char *promela_shown(struct promela_parser *, uint32_t begin);
+/* Notes the texts of a call's arguments. */
+void promela_note_arguments(struct promela_parser *, struct promela_call *,
+                            const struct promela_tokens *parameters,
+                            const struct promela_tokens *arguments);
+/* A statement, or the logged tokens from `begin` on, with an inline's arguments in place. NULL
+ * if there are none, so that the source will do. */
+const char *promela_shown(struct promela_parser *, const struct promela_stmt *);
+const char *promela_shown_part(struct promela_parser *, uint32_t begin);
 static inline struct promela_place promela_place_of(const struct promela_expr *e) {
   return (struct promela_place){.span = e->span, .call = e->call};
 }

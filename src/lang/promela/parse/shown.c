@@ -1,11 +1,13 @@
 /* shown.c - the text of a statement inside an inline, with the actual arguments.
  *
- * The source has the parameters there, so the text is made from the tokens that were read.
+ * A statement is its source text with each parameter replaced, so macros stay as written. An
+ * argument or a part of a loop's head has no reliable span, and is joined from its tokens.
  * These have their macros expanded; a macro without parameters gets its name back.
  */
 #include "lang/promela/parse/parser.h"
 
 #include <ctype.h>
+#include <stdio.h>
 #include <string.h>
 
 #define SHOWN_WIDTH 160u
@@ -14,12 +16,24 @@ static bool is_same_span(struct span a, struct span b) {
   return a.source == b.source && a.begin == b.begin && a.end == b.end;
 }
 
+static bool is_letter(char c) {
+  return isalnum((unsigned char)c) || c == '_';
+}
+
 static bool is_name(struct span span) {
   for (uint32_t i = span.begin; i < span.end; i++)
-    if (!isalnum((unsigned char)span.source->text[i]) && span.source->text[i] != '_')
+    if (!is_letter(span.source->text[i]))
       return false;
   return span.begin < span.end;
 }
+
+/* On one line, without control characters, and cut to the width. */
+static const char *squeezed(struct promela_parser *p, const char *text) {
+  const struct source line = {.text = text, .length = (uint32_t)strlen(text)};
+  return source_squeeze(p->tree, (struct span){&line, 0, line.length}, SHOWN_WIDTH);
+}
+
+/* ---- from tokens ----------------------------------------------------------------------- */
 
 /* True if the token replaces a parameter that came out of the macro used at `use`. */
 static bool replaces_in(const struct promela_token *token, struct span use) {
@@ -41,22 +55,8 @@ static uint32_t macro_length(const struct promela_token *token, uint32_t i, uint
   return end - i;
 }
 
-/* The text of embedded C is not among the tokens. */
-static bool needs_text(const struct promela_token *token, uint32_t n) {
-  bool has_argument = false;
-  for (uint32_t i = 0; i < n; i++) {
-    if (token[i].kind == PROMELA_T_C_EXPR)
-      return false;
-    has_argument |= token[i].stands_for != NULL;
-  }
-  return has_argument;
-}
-
-const char *promela_shown(struct promela_parser *p, uint32_t begin) {
-  if (begin >= p->log.n || !needs_text(p->log.at + begin, p->log.n - begin))
-    return NULL;
-  const struct promela_token *token = p->log.at + begin;
-  const uint32_t n = p->log.n - begin;
+static const char *joined(struct promela_parser *p, const struct promela_token *token,
+                          uint32_t n) {
   p->shown.n = 0;
   for (uint32_t i = 0; i < n && p->shown.n <= SHOWN_WIDTH;) {
     const uint32_t length = macro_length(token, i, n);
@@ -69,7 +69,66 @@ const char *promela_shown(struct promela_parser *p, uint32_t begin) {
     }
     i += length > 0 ? length : 1;
   }
-  const char *text = promela_join(p->tree, p->shown.at, p->shown.n, false);
-  const struct source line = {.text = text, .length = (uint32_t)strlen(text)};
-  return source_squeeze(p->tree, (struct span){&line, 0, line.length}, SHOWN_WIDTH);
+  return squeezed(p, promela_join(p->tree, p->shown.at, p->shown.n, false));
+}
+
+const char *promela_shown_part(struct promela_parser *p, uint32_t begin) {
+  for (uint32_t i = begin; i < p->log.n; i++)
+    if (p->log.at[i].stands_for != NULL)
+      return joined(p, p->log.at + begin, p->log.n - begin);
+  return NULL;
+}
+
+void promela_note_arguments(struct promela_parser *p, struct promela_call *call,
+                            const struct promela_tokens *parameters,
+                            const struct promela_tokens *arguments) {
+  struct promela_argument *bound = ARENA_ARRAY(p->tree, parameters->n, struct promela_argument);
+  for (uint32_t i = 0; i < parameters->n; i++) {
+    bound[i].parameter = arena_text(p->tree, parameters->at[i].text, parameters->at[i].length);
+    bound[i].text = joined(p, arguments[i].at, arguments[i].n);
+  }
+  call->argument = bound;
+  call->n_arguments = parameters->n;
+}
+
+/* ---- from the source ------------------------------------------------------------------- */
+
+/* The length of the word, quoted literal or other character that begins a text. */
+static size_t piece_length(const char *text) {
+  size_t n = 1;
+  if (*text == '"' || *text == '\'') {
+    while (text[n] != '\0' && text[n] != *text)
+      n += text[n] == '\\' && text[n + 1] != '\0' ? 2 : 1;
+    return n + (text[n] != '\0');
+  }
+  while (is_letter(*text) && is_letter(text[n]))
+    n++;
+  return n;
+}
+
+static const char *argument_for(const struct promela_call *call, const char *word, size_t n) {
+  for (uint32_t i = 0; i < call->n_arguments; i++)
+    if (strncmp(call->argument[i].parameter, word, n) == 0 &&
+        call->argument[i].parameter[n] == '\0')
+      return call->argument[i].text;
+  return NULL;
+}
+
+const char *promela_shown(struct promela_parser *p, const struct promela_stmt *stmt) {
+  if (stmt->call == NULL || stmt->call->n_arguments == 0)
+    return NULL;
+  char text[2 * SHOWN_WIDTH] = "";
+  size_t used = 0;
+  bool has_argument = false;
+  const char *at = source_squeeze(p->tree, stmt->span, SHOWN_WIDTH);
+  while (*at != '\0' && used < sizeof text) {
+    const size_t n = piece_length(at);
+    const char *argument = argument_for(stmt->call, at, n);
+    has_argument |= argument != NULL;
+    used += (size_t)(argument != NULL
+                         ? snprintf(text + used, sizeof text - used, "%s", argument)
+                         : snprintf(text + used, sizeof text - used, "%.*s", (int)n, at));
+    at += n;
+  }
+  return has_argument ? squeezed(p, text) : NULL;
 }

@@ -296,6 +296,7 @@ bool promela_enter_inline(struct promela_parser *p, struct promela_inline *in,
   struct promela_call *call = ARENA_NEW(p->arena, struct promela_call);
   *call = (struct promela_call){
       .name = in->name, .span = place.span, .definition = in->definition, .outer = place.call};
+  promela_note_arguments(p, call, &in->parameters, arguments);
   struct promela_frame *frame = ARENA_PUSH(p->arena, &p->frames);
   *frame = (struct promela_frame){.at = in->begin,
                                   .end = in->end,
