@@ -73,8 +73,10 @@ struct ir_embedded {
   struct {
     const char **at;
     uint32_t n, capacity;
-  } starts;        /* statements that are done once, before all else */
-  bool has_memory; /* the text may have static variables or allocate memory */
+  } starts;            /* statements that are done once, before all else */
+  bool has_memory;     /* the text may have static variables or allocate memory */
+  bool names_random;   /* it names a random number function of the C library */
+  bool defines_random; /* it has its own definition of one */
   const struct ir_variable *claim_count; /* added to now._nr_pr, or NULL */
   void *loaded;                          /* native/pieces.c: the compiled text; NULL: not yet */
 };

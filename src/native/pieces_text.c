@@ -10,12 +10,15 @@
 
 #include "ir/embedded.h"
 
+/* Thread-local variables become static ones, which untracked.c restores. */
 static const char head[] = "#include <ctype.h>\n"
                            "#include <errno.h>\n"
                            "#include <limits.h>\n"
                            "#include <stdint.h>\n"
                            "#include <string.h>\n"
                            "typedef unsigned char uchar;\n"
+                           "#define _Thread_local\n"
+                           "#define __thread\n"
                            "#define Printf printf\n"
                            "#define assert(holds) ((holds) ? (void)0 : abort())\n";
 
@@ -287,6 +290,8 @@ static void put_regions(struct text *t, const struct ir_model *m) {
 void pieces_text(const struct ir_model *model, struct text *t) {
   const struct ir_embedded *c = model->embedded;
   text_puts(t, "#define CAIRN_RESTORES_HEAP\n");
+  if (c->names_random && !c->defines_random)
+    text_puts(t, "#define CAIRN_RESTORES_RANDOM\n");
   text_puts(t, users_prologue);
   text_puts(t, head);
   put_frames(t, model);

@@ -150,6 +150,26 @@ def check_only_untracked_c_memory_is_warned_of(t):
             assert ("c_track" in said) == (not track), said
 
 
+def check_hidden_c_memory_is_fresh_in_each_search(t):
+    """The values are the first ones of a new process with the GNU C library."""
+    t.file("draw.h", "static int draw(void) { return rand(); }")
+    for declarations, value, first in (("_Thread_local int n;", "++n", 1),
+                                       ("static __thread int n = 4;", "++n", 5),
+                                       ("", "rand()", 1804289383),
+                                       ("", "random()", 1804289383),
+                                       ("", "(srand(2), rand(), rand())", 1738766719),
+                                       ("", "(srand48(1), drand48(), mrand48(), lrand48())", 1792756325),
+                                       ("", "lrand48()", 0),
+                                       ('\n\\#include "draw.h"\n', "draw()", 1804289383),
+                                       ("int n; int rand(void) { return ++n; }", "rand()", 1)):
+        t.file("m.pml", "c_decl { %s }\nint x = -1; init { c_code { now.x = %s; } }\n"
+               "ltl a { <> (x == %d) } ltl b { [] (x != %d) }" % (declarations, value, first, first))
+        for compiler in "tcc", "cc":
+            done = t.run("check", "m.pml", "--allow-c", "--compiler", compiler, "--trail", "m.trail", status=1)
+            assert "violated: ltl b" in done.stdout and "c_track" in done.stderr, done
+        t.run("trail", "--allow-c", "m.pml", "m.trail")
+
+
 def check_a_d_proctype_must_be_deterministic(t):
     for guard, status in ("x >= 2", 0), ("x >= 1", 1):
         t.file("m.pml", "byte x; active D_proctype A() { do :: x < 2 -> x++ :: %s -> break od }" % guard)

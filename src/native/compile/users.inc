@@ -102,6 +102,68 @@ static void *cairn_realloc(void *memory, size_t size) {
   return larger;
 }
 
+/* The library's random number generators, with their state in static memory, where it is
+ * restored and watched like any other. The sequences are the library's. */
+#ifdef CAIRN_RESTORES_RANDOM
+static struct {
+  struct random_data data;
+  int table[32];
+  struct drand48_data data48;
+} cairn_generator;
+
+static void cairn_srandom(unsigned seed) {
+  initstate_r(seed, (char *)cairn_generator.table, sizeof cairn_generator.table,
+              &cairn_generator.data);
+}
+
+static long cairn_random(void) {
+  int value;
+  if (cairn_generator.data.state == NULL)
+    cairn_srandom(1);
+  random_r(&cairn_generator.data, &value);
+  return value;
+}
+
+static int cairn_rand(void) {
+  return (int)cairn_random();
+}
+
+static void cairn_srand(unsigned seed) {
+  cairn_srandom(seed);
+}
+
+static void cairn_srand48(long seed) {
+  srand48_r(seed, &cairn_generator.data48);
+}
+
+static double cairn_drand48(void) {
+  double value;
+  drand48_r(&cairn_generator.data48, &value);
+  return value;
+}
+
+static long cairn_lrand48(void) {
+  long value;
+  lrand48_r(&cairn_generator.data48, &value);
+  return value;
+}
+
+static long cairn_mrand48(void) {
+  long value;
+  mrand48_r(&cairn_generator.data48, &value);
+  return value;
+}
+
+#define rand cairn_rand
+#define srand cairn_srand
+#define random cairn_random
+#define srandom cairn_srandom
+#define srand48 cairn_srand48
+#define drand48 cairn_drand48
+#define lrand48 cairn_lrand48
+#define mrand48 cairn_mrand48
+#endif
+
 #define malloc cairn_malloc
 #define calloc cairn_calloc
 #define realloc cairn_realloc

@@ -130,6 +130,28 @@ static void note_global(void *context, const struct ir_process *process,
   }
 }
 
+/* Whether a parameter list and a function body follow the word. */
+static bool is_definition(const struct embedded_word *w) {
+  const char *at = w->next;
+  if (*at != '(')
+    return false;
+  at += 1 + strcspn(at + 1, "()");
+  return *at == ')' && at[1 + strspn(at + 1, " \t\r\n")] == '{';
+}
+
+/* The functions that native/compile/users.inc can replace. */
+static void note_random(struct ir_embedded *c, const char *text) {
+  static const char *const names[] = {"rand",    "srand",   "random",  "srandom",
+                                      "drand48", "lrand48", "mrand48", "srand48"};
+  struct embedded_word w = {.at = text};
+  while (embedded_next_word(&w))
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+      if (is_word(&w, names[i]) && w.before != '.') {
+        c->names_random = c->has_memory = true;
+        c->defines_random |= is_definition(&w);
+      }
+}
+
 /* A file in quotes that C text includes is read along, and those that it includes: what was
  * read is part of what the model is known by. One that is not beside the text is the
  * compiler's. */
@@ -148,8 +170,11 @@ static void read_included(struct promela_lower *l, const char *text, const char 
     if (source_of_name(l->arena, path) != NULL)
       continue;
     const struct source *file = source_read(l->arena, path, &why);
-    if (file != NULL)
-      read_included(l, arena_text(l->arena, file->text, file->length), path, depth + 1);
+    if (file == NULL)
+      continue;
+    const char *included = arena_text(l->arena, file->text, file->length);
+    note_random(l->ir.embedded, included);
+    read_included(l, included, path, depth + 1);
   }
 }
 
@@ -203,6 +228,7 @@ void lower_note_c(struct promela_lower *l, const char *text, struct span span) {
     return;
   l->has_failed |= refuse_calls(l, text, span);
   note_features(l, text);
+  note_random(l->ir.embedded, text);
   read_included(l, text, l->model->source->name, 0);
   scan(l, text, &names);
 }
