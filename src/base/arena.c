@@ -61,6 +61,10 @@ struct arena *arena_inside(struct arena *outer) {
   return arena;
 }
 
+struct arena *arena_outer(const struct arena *arena) {
+  return arena->outer;
+}
+
 static void leave_outer(struct arena *arena) {
   struct arena **place = &arena->outer->inside;
   while (*place != arena)
@@ -92,8 +96,10 @@ jmp_buf *arena_guard(struct arena *arena, jmp_buf *at) {
   return before;
 }
 
-void arena_guard_last(struct arena *arena, jmp_buf *at) {
+jmp_buf *arena_guard_last(struct arena *arena, jmp_buf *at) {
+  jmp_buf *before = arena->last;
   arena->last = at;
+  return before;
 }
 
 void arena_at_close(struct arena *arena, void (*end)(void *), void *context) {

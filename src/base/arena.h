@@ -19,13 +19,15 @@ void arena_close(struct arena *);
 /* For what only one step needs: an arena that may be closed before `outer` is, and is closed
  * with it otherwise, also where memory runs out and the outer one's guard is jumped to. */
 struct arena *arena_inside(struct arena *outer);
+/* The arena that one is inside of, or NULL. */
+struct arena *arena_outer(const struct arena *);
 
 /* Where to go when memory runs out: `jmp_buf at; if (setjmp(at)) …out of memory…;
  * arena_guard(arena, &at);`. Without a guard the process ends with a message and status 3.
  * Returns the guard before, for those who clean up and go on to it by arena_spent(). */
 jmp_buf *arena_guard(struct arena *, jmp_buf *);
-/* The same for whatever has no guard: for one who calls all the others, and sets it once. */
-void arena_guard_last(struct arena *, jmp_buf *);
+/* The same for whatever has no guard: for one who calls all the others. */
+jmp_buf *arena_guard_last(struct arena *, jmp_buf *);
 _Noreturn void arena_spent(struct arena *);
 
 /* Calls back when it is closed, before its memory is gone: for what it does not own. The last

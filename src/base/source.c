@@ -128,7 +128,20 @@ static bool read_input(struct arena *arena, struct input *in, const char **why) 
   return read_all(arena, in, why);
 }
 
+static struct source *add_read(struct arena *arena, struct source *source) {
+  source->earlier = *arena_sources(arena);
+  *arena_sources(arena) = source;
+  return source;
+}
+
 struct source *source_read(struct arena *arena, const char *path, const char **why) {
+  struct arena *outer = arena_outer(arena);
+  const struct source *known = outer == NULL ? NULL : source_of_name(outer, path);
+  if (known != NULL) {
+    struct source *copy = ARENA_NEW(arena, struct source);
+    *copy = *known;
+    return add_read(arena, copy);
+  }
   const bool standard = strcmp(path, "-") == 0;
   /* Without O_NONBLOCK, opening a pipe that nobody writes to would not return. */
   const int flags = O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY;
@@ -149,9 +162,7 @@ struct source *source_read(struct arena *arena, const char *path, const char **w
       source_make(arena, standard ? "<stdin>" : path, in.at, (uint32_t)in.length);
   source->device = in.device;
   source->inode = in.inode;
-  source->earlier = *arena_sources(arena);
-  *arena_sources(arena) = source;
-  return source;
+  return add_read(arena, source);
 }
 
 const struct source *source_of_name(struct arena *arena, const char *name) {

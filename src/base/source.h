@@ -30,7 +30,8 @@ struct span {
 struct source *source_make(struct arena *, const char *name, const char *text, uint32_t length);
 
 /* Reads a file ("-": standard input) into the arena. NULL with a message in
- * *why (arena-owned) if it cannot be read, is no regular text, or is too long. */
+ * *why (arena-owned) if it cannot be read, is no regular text, or is too long. What the outer
+ * arena has read is taken from there, since the file may have changed or been a pipe. */
 struct source *source_read(struct arena *, const char *path, const char **why);
 
 /* The text that was read into this arena from a file of this name, or NULL. */

@@ -258,11 +258,16 @@ static struct launch_result launch_cairn(struct worker *w, const struct plan_row
   uint32_t n = 0, at = 0;
   while (row->argv[n] != NULL)
     n++;
-  char **argv = ARENA_ARRAY(w->arena, n + 6, char *);
+  char **argv = ARENA_ARRAY(w->arena, n + 7, char *);
   argv[at++] = w->program;
   argv[at++] = "check";
-  for (uint32_t i = 0; i < n; i++)
+  bool plans = false; /* a row measures the methods that it names, or the plain search */
+  for (uint32_t i = 0; i < n; i++) {
+    plans |= strcmp(row->argv[i], "--plan") == 0 || strncmp(row->argv[i], "--plan=", 7) == 0;
     argv[at++] = row->argv[i];
+  }
+  if (!plans)
+    argv[at++] = "--plan=none";
   argv[at++] = "--json";
   argv[at++] = p->json;
   argv[at++] = arena_text(w->arena, row->model, strlen(row->model));

@@ -50,8 +50,9 @@ int command_check(const struct options *o) {
   if (!options_to_stdout(o, OPTION_JSON))
     driver_print(d, stdout);
   int status = outcome_status(driver_result(d)->outcome);
-  if (!driver_write_json(d) && status == 0)
+  if (!driver_write_reports(d) && status == 0)
     status = 3;
+  fflush(stdout);
   driver_print_resume(d);
   driver_close(d);
   return status;

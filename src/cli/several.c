@@ -15,6 +15,7 @@
 #include "base/clock.h"
 #include "base/source.h"
 #include "base/utf8.h"
+#include "report/junit.h"
 #include "report/number.h"
 #include "report/outfile.h"
 #include "report/style.h"
@@ -27,7 +28,7 @@
 #include <unistd.h>
 
 /* Texts that follow the head of an answer, in this order. */
-enum part { SENTENCE, AGAIN, MESSAGES, JSON, TEXTS };
+enum part { SENTENCE, AGAIN, MESSAGES, JSON, JUNIT, TEXTS };
 
 struct head {
   enum outcome_verdict verdict;
@@ -98,7 +99,7 @@ static void check_one(const struct several *s, const char *path, int to) {
   o.n_operands = 1;
   o.operand[0] = path;
   o.messages = texts.file[MESSAGES];
-  o.value[OPTION_JSON] = (struct option_value){0};
+  o.value[OPTION_JSON] = o.value[OPTION_JUNIT] = (struct option_value){0};
   const struct driver_request request = {.options = &o,
                                          .host.terminal = isatty(STDERR_FILENO) ? stderr : NULL,
                                          .writes_trail = true};
@@ -110,12 +111,13 @@ static void check_one(const struct several *s, const char *path, int to) {
   struct head head = {.verdict = outcome->verdict, .searched = outcome->result != NULL};
   if (head.searched) {
     head.stored = outcome->result->figures.stored;
-    head.seconds = outcome->result->figures.seconds;
+    head.seconds = outcome->totals.search_seconds;
   }
   outcome_print_sentence(outcome, texts.file[SENTENCE]);
   if (outcome->trail_file != NULL)
     fputs(driver_result(d)->trail_command, texts.file[AGAIN]);
   driver_print_json(d, texts.file[JSON]);
+  junit_write_suite(outcome, texts.file[JUNIT]);
   if (s->o->value[OPTION_STATS].given)
     driver_print(d, stdout);
   fflush(stdout);
@@ -284,50 +286,82 @@ static void write_objects(const struct several *s, FILE *out) {
   fputs("  ]\n}\n", out);
 }
 
-/* The file that --json names, or NULL; a model is not replaced. 0, or the exit status. */
-static int open_json(const struct several *s, struct outfile *out) {
-  const char *path = s->o->value[OPTION_JSON].text;
-  char why[TARGET_SENTENCE];
-  const struct target target = {OPTION_JSON, path, &outfile_json,
-                                s->o->value[OPTION_FORCE].given};
-  for (uint32_t i = 0; i < s->paths.n; i++)
-    if (source_same_file(path, s->paths.at[i]))
-      return fail_with(2, "--json names the model %s itself", path);
-  if (target_refused(&target, NULL, why))
-    return fail_with(2, "%s", why);
-  return outfile_open(out, path) ? 0 : fail_with(2, "--json %s: %s", path, strerror(errno));
+/* A model without an answer is an error. */
+static void write_suites(const struct several *s, FILE *out) {
+  junit_begin(out);
+  for (uint32_t i = 0; i < s->paths.n; i++) {
+    const struct outcome lost = {.model = s->paths.at[i],
+                                 .verdict = OUTCOME_INCONCLUSIVE,
+                                 .reason =
+                                     i < s->n ? s->answer[i].text[SENTENCE] : "not checked"};
+    if (i < s->n && s->answer[i].text[JUNIT][0] != '\0')
+      fputs(s->answer[i].text[JUNIT], out);
+    else
+      junit_write_suite(&lost, out);
+  }
+  junit_end(out);
 }
 
-static int tell(const struct several *s, struct outfile *json) {
-  const int all = outcome_verdict_status(verdict_of_all(s));
-  if (json == NULL || json->file != stdout)
+static const struct report {
+  enum option option;
+  const struct outfile_kind *kind;
+  void (*write)(const struct several *, FILE *);
+} reports[] = {{OPTION_JSON, &outfile_json, write_objects},
+               {OPTION_JUNIT, &outfile_junit, write_suites}};
+enum { N_REPORTS = sizeof reports / sizeof *reports };
+
+/* Opens the file of a report that is asked for; a model is not replaced. 0, or the exit status.
+ */
+static int open_report(const struct several *s, const struct report *report,
+                       struct outfile *out) {
+  const char *path = s->o->value[report->option].text;
+  const char *name = options_entry(report->option)->name;
+  char why[TARGET_SENTENCE];
+  const struct target target = {report->option, path, report->kind,
+                                s->o->value[OPTION_FORCE].given};
+  if (path == NULL)
+    return 0;
+  for (uint32_t i = 0; i < s->paths.n; i++)
+    if (source_same_file(path, s->paths.at[i]))
+      return fail_with(2, "--%s names the model %s itself", name, path);
+  if (target_refused(&target, NULL, why))
+    return fail_with(2, "%s", why);
+  return outfile_open(out, path) ? 0 : fail_with(2, "--%s %s: %s", name, path, strerror(errno));
+}
+
+static int tell(const struct several *s, struct outfile *out) {
+  int status = outcome_verdict_status(verdict_of_all(s));
+  if (!options_to_stdout(s->o, OPTION_JSON))
     print_table(s);
-  if (json == NULL)
-    return all;
-  write_objects(s, json->file);
-  if (json->file == stdout || outfile_commit(json))
-    return all;
-  fail_with(2, "--json %s: %s", s->o->value[OPTION_JSON].text, strerror(errno));
-  return all == 0 ? 3 : all;
+  for (uint32_t i = 0; i < N_REPORTS; i++) {
+    if (out[i].file == NULL)
+      continue;
+    reports[i].write(s, out[i].file);
+    if (out[i].file == stdout || outfile_commit(&out[i]))
+      continue;
+    fail_with(2, "--%s %s: %s", options_entry(reports[i].option)->name,
+              s->o->value[reports[i].option].text, strerror(errno));
+    status = status == 0 ? 3 : status;
+  }
+  return status;
 }
 
 static int check_all(struct several *s) {
-  struct outfile out = {0}, *json = NULL;
-  const int refused = s->o->value[OPTION_JSON].given ? open_json(s, &out) : 0;
-  if (refused != 0)
-    return refused;
-  if (s->o->value[OPTION_JSON].given)
-    json = &out;
+  struct outfile out[N_REPORTS] = {{0}};
+  int status = 0;
+  for (uint32_t i = 0; i < N_REPORTS && status == 0; i++)
+    status = open_report(s, &reports[i], &out[i]);
   s->answer = ARENA_ARRAY(s->arena, s->paths.n, struct answer);
   clock_watch_signals();
-  for (uint32_t i = 0; i < s->paths.n && !clock_stop_requested(); i++)
-    if (!check_apart(s, s->paths.at[i])) {
-      const char *why = strerror(errno);
-      if (json != NULL && json->file != stdout)
-        outfile_abandon(json);
-      return fail_with(3, "no process could be started: %s", why);
-    }
-  return tell(s, json);
+  for (uint32_t i = 0; i < s->paths.n && status == 0 && !clock_stop_requested(); i++)
+    if (!check_apart(s, s->paths.at[i]))
+      status = fail_with(3, "no process could be started: %s", strerror(errno));
+  if (status == 0)
+    return tell(s, out);
+  for (uint32_t i = 0; i < N_REPORTS; i++)
+    if (out[i].file != NULL)
+      outfile_abandon(&out[i]);
+  return status;
 }
 
 /* Files as they were named, folders as what is in them. 0, or the exit status. */

@@ -43,6 +43,7 @@ static void put_head(const struct checkpoint *c, struct sink *sink) {
   sink_put_number(sink, n);
   sink_put(sink, c->options, n);
   sink_put_number(sink, text_hash(c->options));
+  c->put_job(c->job, sink);
   sink_put_number(sink, c->shape->model_hash);
   sink_put_number(sink, ts_stride(c->shape));
   sink_put_number(sink, c->shape->n_actions);
@@ -63,7 +64,8 @@ static const char *take_head(struct checkpoint *c, struct loaded *l, uint32_t fo
   struct sink *sink = c->sink;
   sink_section(sink, "checkpoint");
   l->places = (uint32_t)sink_take_count(sink, UINT32_MAX);
-  c->stage = (struct checkpoint_stage){.merges = true, .merging = TS_MERGE_LEGACY};
+  c->stage = (struct checkpoint_stage){.merging = TS_MERGE_LEGACY};
+  c->has_job = format > OLDEST;
   if (format > OLDEST)
     sink_take(sink, &c->stage, sizeof c->stage);
   const uint64_t n = sink_take_count(sink, MOST_TEXT);
@@ -119,7 +121,8 @@ static bool write_file(void *context, struct search *search) {
     c->bytes = sink_bytes(c->sink);
   }
   report_failure(c, sink_why(c->sink));
-  c->seconds += clock_now() - began;
+  c->last = clock_now();
+  c->seconds += c->last - began;
   return true;
 }
 
@@ -196,6 +199,7 @@ const char *checkpoint_open(struct checkpoint *c, const struct options *o, struc
   if (write == NULL && c->resume == NULL)
     return NULL;
   c->typed = o;
+  c->last = clock_now();
   c->options = settings_text(o, l->arena);
   c->sink = sink_open(l->budget);
   if (c->sink == NULL)
@@ -204,16 +208,18 @@ const char *checkpoint_open(struct checkpoint *c, const struct options *o, struc
     why = open_write(c, write, l->arena, options);
   if (why != NULL || c->resume == NULL)
     return why;
-  options->resume = c->sink;
   uint32_t format = FORMAT;
   return sink_read(c->sink, c->resume, OLDEST, &format) ? take_head(c, l, format)
                                                         : sink_why(c->sink);
 }
 
-const char *checkpoint_begin(struct checkpoint *c, const struct ts_shape *shape) {
+const char *checkpoint_begin(struct checkpoint *c, const struct ts_shape *shape,
+                             struct search_checkpoint_options *options) {
   c->shape = shape;
-  if (c->resume == NULL || c->is_resumed)
+  options->elapsed = clock_now() - c->last;
+  if (!checkpoint_is_pending(c))
     return NULL;
+  options->resume = c->sink;
   c->is_resumed = true;
   sink_same(c->sink, shape->model_hash, "was written for another model");
   sink_same(c->sink, ts_stride(shape), "was written for another layout of the model");

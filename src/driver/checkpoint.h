@@ -13,16 +13,20 @@
 #include "base/sink.h"
 #include "search/search.h"
 
-/* How far the command had come when the saved search began. Not in format 14. */
+/* What decides how the model is compiled and the plan is made. Not in format 14. */
 struct checkpoint_stage {
-  uint64_t merges, merging; /* whether statements are still merged; enum ts_merging */
-  uint64_t claim_states, claim_events; /* of a claim that was verified before; 0: none was */
+  uint64_t merging;      /* enum ts_merging */
+  uint64_t is_automatic; /* the plan */
 };
 
 struct checkpoint {
   struct checkpoint_stage stage;
-  const char *write, *resume;  /* paths, or NULL */
-  bool is_resumed;             /* later searches of the command start afresh */
+  const char *write, *resume; /* paths, or NULL */
+  bool is_resumed;            /* later searches of the command start afresh */
+  bool has_job;               /* the file that is resumed has the part of put_job() */
+  void (*put_job)(void *job, struct sink *); /* what the caller has done besides this search */
+  void *job;
+  double last;                 /* when the last file was written, or the command began */
   const char *options;         /* as a text */
   const struct options *typed; /* the command line */
   const struct options *asked; /* the same, completed from the file; NULL: nothing to compare */
@@ -44,8 +48,14 @@ const char *checkpoint_mismatch(const struct checkpoint *, struct arena *, const
 /* Keeps the checkpoint of another search, which this one would replace, under a second name and
  * says so. Returns what is wrong, or NULL. */
 const char *checkpoint_keep_old(const struct checkpoint *, struct arena *);
-/* The model is known: may the search go on with it? As above. Notes are read. */
-const char *checkpoint_begin(struct checkpoint *, const struct ts_shape *);
+/* True while the search in the file that is resumed has not begun. */
+static inline bool checkpoint_is_pending(const struct checkpoint *c) {
+  return c->resume != NULL && !c->is_resumed;
+}
+/* Before each search that may be saved: completes its options. If it is the one in the file,
+ * the notes are read. Returns why it cannot go on, or NULL. */
+const char *checkpoint_begin(struct checkpoint *, const struct ts_shape *,
+                             struct search_checkpoint_options *);
 void checkpoint_close(struct checkpoint *);
 
 #endif

@@ -4,8 +4,8 @@
 #include "driver/output/outputs.h"
 #include "driver/output/print.h"
 #include "driver/queries.h"
-#include "driver/replay.h"
 #include "driver/runner.h"
+#include "driver/summary.h"
 
 #include "base/clock.h"
 #include "base/guard.h"
@@ -17,14 +17,14 @@ struct driver {
   struct loaded loaded;
   struct checkpoint checkpoint;
   struct plan plan;
-  struct runner runner;
-  struct outcome *outcome; /* the runner's */
+  struct job job;
+  struct summary summary;
+  struct outcome *outcome; /* the job's blank one, or that of the search that is shown */
   struct rerun rerun;
   struct why why;
   struct driver_result result;
   jmp_buf spent; /* the last resort where an arena has no memory */
-  double began;
-  bool writes_trail, has_run;
+  bool has_run;
 };
 
 /* What a model says of its runs and nobody can check does not matter then. */
@@ -49,6 +49,12 @@ static void set_options(struct driver *d, const struct options *o) {
                                  .store = o->value[OPTION_STORE].text};
 }
 
+static bool load_failed(struct driver *d) {
+  d->outcome->reason = d->loaded.why;
+  d->outcome->verdict = d->loaded.status == 3 ? OUTCOME_INCONCLUSIVE : OUTCOME_REJECTED;
+  return false;
+}
+
 static bool load(struct driver *d) {
   struct loaded *l = &d->loaded;
   bool fine = loaded_start(l, d->plan.o);
@@ -60,11 +66,10 @@ static bool load(struct driver *d) {
     if (why == NULL)
       why = methods_read(&d->plan.methods, d->plan.o, l, &d->plan.search);
     if (why != NULL)
-      return runner_refuse(&d->runner, why);
+      return job_refuse(&d->job, why);
     if (d->checkpoint.resume != NULL) {
       l->merging = (enum ts_merging)d->checkpoint.stage.merging;
       l->how.unrevised = l->merging == TS_MERGE_LEGACY;
-      l->reductions &= d->checkpoint.stage.merges ? ~0u : ~(unsigned)IR_MERGE;
     }
     d->outcome->strategy = d->plan.methods.strategy_text;
     d->outcome->reduce = d->plan.methods.reduce_text;
@@ -72,78 +77,94 @@ static bool load(struct driver *d) {
            queries_load(&d->plan.queries, l);
     why = fine ? outputs_refusal(l, d->checkpoint.write) : NULL;
     if (why != NULL)
-      return runner_refuse(&d->runner, why);
+      return job_refuse(&d->job, why);
     fine = fine && loaded_compile(l, d->plan.o, options_warn_truncation(d->plan.o));
   }
   if (!fine)
-    return runner_load_failed(&d->runner);
+    return load_failed(d);
   d->outcome->shape = l->ts->shape;
+  d->plan.is_automatic = d->checkpoint.resume != NULL ? d->checkpoint.stage.is_automatic != 0
+                                                      : stages_apply(d->plan.o, l);
+  d->checkpoint.stage = (struct checkpoint_stage){l->merging, d->plan.is_automatic};
   const char *why = plan_choose(&d->plan);
   d->outcome->order = d->plan.order;
   rerun_prepare(&d->rerun, l, &d->checkpoint);
   if (why == NULL)
     why = checkpoint_keep_old(&d->checkpoint, l->arena);
-  return why == NULL || runner_refuse(&d->runner, why);
-}
-
-/* Whether the run ended in an error that can be shown. */
-static bool has_trail(const struct driver *d) {
-  return d->outcome->verdict == OUTCOME_VIOLATED &&
-         d->runner.now.result.error.kind != SEARCH_NO_ERROR &&
-         d->runner.now.result.error.trail.initial != TS_NONE;
+  return why == NULL || job_refuse(&d->job, why);
 }
 
 /* Without memory for it the counterexample is shown without its reasons. */
-static void find_why(struct driver *d) {
+static void find_why(struct driver *d, const struct attempt *shown) {
   jmp_buf spent;
   if (setjmp(spent) == 0) {
     arena_guard(d->loaded.arena, &spent);
-    if (why_find(d->runner.now.system.base, &d->runner.now.result.error, d->loaded.budget,
-                 d->loaded.arena, &d->why))
+    if (why_find(shown->system.base, &shown->result.error, d->loaded.budget, d->loaded.arena,
+                 &d->why))
       d->outcome->why = &d->why;
   }
   arena_guard(d->loaded.arena, NULL);
 }
 
+static void note_costs(struct driver *d) {
+  const struct budget *budget = d->loaded.budget;
+  struct outcome *outcome = d->outcome;
+  outcome->parse_seconds = d->job.variants.parse_seconds;
+  outcome->compile_seconds = d->job.variants.compile_seconds;
+  outcome->totals = d->job.totals;
+  outcome->totals.seconds += clock_now() - d->job.began;
+  if (outcome->totals.seconds < outcome->totals.search_seconds) /* resumed */
+    outcome->totals.seconds =
+        outcome->totals.search_seconds + outcome->parse_seconds + outcome->compile_seconds;
+  outcome->memory_limit = budget_limit(budget);
+  outcome->model_bytes = budget_used(budget, BUDGET_MODEL);
+  outcome->code_bytes = budget_used(budget, BUDGET_CODE);
+}
+
 /* After the searches: warnings, the counterexample and the costs. */
 static void finish(struct driver *d) {
-  d->result.property = d->runner.answer;
-  d->result.n_properties = d->plan.n_tasks;
-  struct budget *budget = d->loaded.budget;
-  print_warnings(&d->loaded, d->outcome);
-  if (d->runner.native.remark != NULL && !d->plan.o->value[OPTION_QUIET].given)
-    fprintf(d->plan.o->messages, "note: %s\n", d->runner.native.remark);
-  if (has_trail(d))
-    replay_unreduced(&d->loaded, &d->runner.now.system, d->outcome);
-  if (has_trail(d)) {
-    if (d->writes_trail || d->plan.o->value[OPTION_TRAIL].given)
-      outputs_write_trail(&d->plan, &d->rerun, d->outcome);
-    d->result.trail_command = d->rerun.trail_command;
-    find_why(d);
-    d->outcome->replayed = d->runner.now.system.base;
-    d->outcome->budget = budget;
+  summary_make(&d->summary, &d->job);
+  struct attempt *shown = d->summary.shown;
+  if (shown == NULL) {
+    loaded_fail(&d->loaded, 3, "%s", d->outcome->reason);
+    return;
   }
-  d->outcome->parse_seconds = d->loaded.parse_seconds;
-  d->outcome->compile_seconds = d->loaded.compile_seconds;
-  d->outcome->memory_limit = budget_limit(budget);
-  d->outcome->model_bytes = budget_used(budget, BUDGET_MODEL);
-  d->outcome->code_bytes = budget_used(budget, BUDGET_CODE);
+  d->result.outcome = d->outcome = &shown->outcome;
+  d->result.property = d->summary.answer;
+  d->result.n_properties = d->summary.n_answers;
+  print_warnings(&d->job.variants, shown->variant->loaded, d->outcome);
+  if (d->summary.native.remark != NULL && !d->plan.o->value[OPTION_QUIET].given)
+    fprintf(d->plan.o->messages, "note: %s\n", d->summary.native.remark);
+  if (attempt_has_trail(shown)) {
+    d->result.trail_command = shown->rerun.trail_command;
+    find_why(d, shown);
+    d->outcome->replayed = shown->system.base;
+    d->outcome->budget = d->loaded.budget;
+  }
+  note_costs(d);
 }
 
 /* Before and after searches, too, a call of the model's own code that lasts has its limit. */
 static bool is_time_up(void *driver) {
   const struct driver *d = driver;
-  const double seconds = d->plan.o->value[OPTION_TIME].seconds;
-  return clock_stop_requested() || (seconds > 0 && clock_now() >= d->began + seconds);
+  return clock_stop_requested() || (d->job.deadline > 0 && clock_now() >= d->job.deadline);
+}
+
+static void note_spent(struct driver *d) {
+  d->result = (struct driver_result){.outcome = &d->job.blank};
+  d->outcome = &d->job.blank;
+  d->outcome->reason = "the memory budget was reached";
+  d->outcome->verdict = OUTCOME_INCONCLUSIVE;
 }
 
 static void run(struct driver *d) {
   if (setjmp(d->spent) != 0) {
-    d->outcome->result = NULL;
-    d->outcome->reason = "the memory budget was reached";
-    d->outcome->verdict = OUTCOME_INCONCLUSIVE;
-  } else if (load(d) && runner_run(&d->runner)) {
-    finish(d);
+    note_spent(d);
+  } else if (load(d)) {
+    if (runner_run(&d->job))
+      finish(d);
+    else if (!job_is_refused(&d->job))
+      note_spent(d);
   }
   if (d->loaded.arena != NULL)
     arena_guard_last(d->loaded.arena, NULL);
@@ -156,19 +177,21 @@ struct driver *driver_run(const struct driver_request *request) {
   struct driver *d = calloc(1, sizeof *d);
   if (d == NULL)
     return NULL;
-  d->began = clock_now();
-  d->writes_trail = request->writes_trail;
+  const double began = clock_now(), seconds = o->value[OPTION_TIME].seconds;
   d->plan.loaded = &d->loaded;
-  d->runner = (struct runner){.plan = &d->plan,
-                              .loaded = &d->loaded,
-                              .checkpoint = &d->checkpoint,
-                              .host = request->host};
-  d->result.outcome = d->outcome = &d->runner.now.outcome;
+  d->job = (struct job){.plan = &d->plan,
+                        .checkpoint = &d->checkpoint,
+                        .rerun = &d->rerun,
+                        .host = request->host,
+                        .writes_trail = request->writes_trail,
+                        .began = began,
+                        .deadline = seconds > 0 ? began + seconds : 0};
+  d->result.outcome = d->outcome = &d->job.blank;
   set_options(d, o);
   const struct guard_stop outer = guard_stop_by((struct guard_stop){is_time_up, d});
   if (o->problem[0] != '\0')
     d->outcome->reason = o->problem;
-  else if (outputs_probe_json(o, d->outcome))
+  else if (outputs_probe(o, d->outcome))
     run(d);
   guard_stop_by(outer);
   d->outcome->peak_resident = budget_peak_resident();
@@ -182,7 +205,8 @@ const struct driver_result *driver_result(const struct driver *d) {
 void driver_print(struct driver *d, FILE *out) {
   const struct guard_stop outer = guard_stop_by((struct guard_stop){is_time_up, d});
   if (d->outcome->verdict != OUTCOME_REJECTED)
-    print_report(&d->loaded, d->outcome, &d->rerun, out);
+    print_report(&d->loaded, d->outcome,
+                 d->summary.shown == NULL ? NULL : &d->summary.shown->rerun, out);
   guard_stop_by(outer);
 }
 
@@ -192,21 +216,21 @@ void driver_print_json(struct driver *d, FILE *out) {
   guard_stop_by(outer);
 }
 
-bool driver_write_json(struct driver *d) {
+bool driver_write_reports(struct driver *d) {
   const struct guard_stop outer = guard_stop_by((struct guard_stop){is_time_up, d});
-  const bool fine = d->has_run && outputs_write_json(&d->loaded, d->outcome);
+  const bool fine = d->has_run && outputs_write_reports(&d->loaded, d->outcome);
   guard_stop_by(outer);
   return fine;
 }
 
 void driver_print_resume(const struct driver *d) {
-  rerun_print_resume(&d->rerun, &d->checkpoint, d->runner.now.result.limit);
+  rerun_print_resume(&d->rerun, &d->checkpoint, d->job.ending);
 }
 
 void driver_close(struct driver *d) {
   if (d == NULL)
     return;
-  runner_close(&d->runner);
+  job_close(&d->job);
   pilot_close(&d->plan.methods.pilot);
   checkpoint_close(&d->checkpoint);
   loaded_close(&d->loaded);

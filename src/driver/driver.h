@@ -20,7 +20,7 @@ struct driver_request {
 
 struct driver_result {
   const struct outcome_claim
-      *property; /* in the order of the searches; none if one could not run */
+      *property; /* safety first, then the claims; none if one could not run */
   uint32_t n_properties;
   const struct outcome *outcome; /* the overall verdict, and the search that decides it */
   const char *trail_command;     /* replays outcome->trail_file */
@@ -36,8 +36,8 @@ const struct driver_result *driver_result(const struct driver *);
 /* The verdict, the counterexample and the statistics; nothing if the request was rejected. */
 void driver_print(struct driver *, FILE *);
 void driver_print_json(struct driver *, FILE *);
-/* Writes the JSON if the options ask for it. False after a message. */
-bool driver_write_json(struct driver *);
+/* Writes the JSON and JUnit files that the options ask for. False after a message. */
+bool driver_write_reports(struct driver *);
 /* After an interrupt or the time limit: says which command resumes from the checkpoint. */
 void driver_print_resume(const struct driver *);
 /* NULL is allowed. */

@@ -19,7 +19,7 @@ static bool merging_may_have_lost(const struct loaded *l, const struct search_op
           (search->fairness != SEARCH_UNFAIR && model->merges_unfairly));
 }
 
-bool judge_merging(struct loaded *l, const struct search_options *search,
+bool judge_merging(const struct loaded *l, const struct search_options *search,
                    const struct search_result *r) {
   if (!merging_may_have_lost(l, search, r))
     return false;
@@ -28,7 +28,6 @@ bool judge_merging(struct loaded *l, const struct search_options *search,
             r->has_failed_event
                 ? "a failing step may have hidden the state before it"
                 : "the version that wrote the checkpoint merged too much in this model");
-  l->reductions &= ~(unsigned)IR_MERGE;
   return true;
 }
 
@@ -51,9 +50,8 @@ const char *judge_endless(const struct loaded *l, const struct outcome *outcome)
   return NULL;
 }
 
-/* Whether the error is one of the system, with or without the claim beside it. The faults and
- * the property of a claim come after those of the system. */
-static bool is_of_system(const struct ts_shape *system, const struct search_error *error) {
+/* The faults and the property of a claim come after those of the system. */
+bool judge_is_of_system(const struct ts_shape *system, const struct search_error *error) {
   switch (error->kind) {
   case SEARCH_NO_ERROR:
   case SEARCH_ACCEPTANCE:
@@ -67,15 +65,34 @@ static bool is_of_system(const struct ts_shape *system, const struct search_erro
   }
 }
 
+static const struct claim *claim_of(const struct loaded *l, const struct plan_task *task) {
+  return task->claim == TS_NONE ? NULL : &l->ts->shape->claim[task->claim];
+}
+
+static const char *what_of(const struct claim *claim) {
+  return claim == NULL ? "properties of states" : claim->what;
+}
+
+struct outcome_claim judge_unsearched(const struct loaded *l, const struct plan_task *task,
+                                      const char *why) {
+  const struct claim *claim = claim_of(l, task);
+  return (struct outcome_claim){.name = claim == NULL ? NULL : claim->name,
+                                .what = what_of(claim),
+                                .sentence = arena_printf(l->arena, "not searched: %s", why),
+                                .verdict = OUTCOME_INCONCLUSIVE,
+                                .guarantee = SEARCH_PARTIAL,
+                                .is_implied = task->is_implied};
+}
+
 /* Searches for claims look at assertions and ends too. Where one of these is the error, nothing
  * is known of the claim. */
 struct outcome_claim judge_task(const struct loaded *l, const struct plan_task *task,
                                 const struct outcome *outcome) {
   const struct search_result *r = outcome->result;
-  const struct claim *claim = task->claim == TS_NONE ? NULL : &l->ts->shape->claim[task->claim];
+  const struct claim *claim = claim_of(l, task);
   char *text = NULL;
   size_t size = 0;
-  const bool undecided = claim != NULL && is_of_system(l->ts->shape, &r->error);
+  const bool undecided = claim != NULL && judge_is_of_system(outcome->system, &r->error);
   FILE *out = open_memstream(&text, &size);
   if (out != NULL) {
     outcome_print_sentence(outcome, out);
@@ -83,11 +100,12 @@ struct outcome_claim judge_task(const struct loaded *l, const struct plan_task *
   }
   const struct outcome_claim answer = {
       .name = claim == NULL ? NULL : claim->name,
-      .what = claim == NULL ? "properties of states" : claim->what,
+      .what = what_of(claim),
       .sentence = text == NULL ? "" : arena_text(l->arena, text, strlen(text)),
       .verdict = undecided ? OUTCOME_INCONCLUSIVE : outcome->verdict,
       .is_undecided = undecided,
-      .covers = task->covers,
+      .covers = !outcome->is_partial,
+      .trail_file = outcome->trail_file,
       .is_implied = task->is_implied,
       .deadlocks = r->figures.deadlocks,
       .guarantee = r->guarantee,

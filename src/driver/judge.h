@@ -8,11 +8,16 @@
 
 /* Why a search that found no error says nothing about its claim, or NULL. */
 const char *judge_endless(const struct loaded *, const struct outcome *);
-/* True if the search has to be repeated without merging, which is then switched off. */
-bool judge_merging(struct loaded *, const struct search_options *,
+/* True, after a note, if the search has to be repeated without merging. */
+bool judge_merging(const struct loaded *, const struct search_options *,
                    const struct search_result *);
+/* True if the error is one of the system and not of a claim. */
+bool judge_is_of_system(const struct ts_shape *system, const struct search_error *);
 /* The result for the task's property; its texts are in the model's arena. */
 struct outcome_claim judge_task(const struct loaded *, const struct plan_task *,
                                 const struct outcome *);
+/* The same of a task for which no search was made. */
+struct outcome_claim judge_unsearched(const struct loaded *, const struct plan_task *,
+                                      const char *why);
 
 #endif

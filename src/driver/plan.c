@@ -2,7 +2,7 @@
  *
  * Without --claim and --property a model is asked everything that it says of itself: the
  * properties of its states, then each of its claims. Each is a task of its own, with a search
- * of its own; the first error is the one that is shown.
+ * of its own.
  *
  * A claim stops following runs that cannot violate it, so its search may miss safety errors.
  * With --ltl or --invariant a safety search is therefore implied.
@@ -22,12 +22,6 @@ static uint64_t asked_of_runs(const struct options *o) {
   return o->value[OPTION_PROPERTY].number & (OPTIONS_ACCEPTANCE | OPTIONS_PROGRESS);
 }
 
-/* A checkpoint holds one search, which is for the first automaton of a file. */
-static bool is_left_out(const struct options *o, const struct claim *claim) {
-  return claim->continues_file &&
-         (o->value[OPTION_CHECKPOINT].given || o->value[OPTION_RESUME].given);
-}
-
 /* Formulas of the command line need not be named; the others are all asked about, unless some
  * are named or --property asks for less. */
 static bool is_chosen(const struct options *o, const struct claim *claim) {
@@ -40,7 +34,7 @@ static bool is_chosen(const struct options *o, const struct claim *claim) {
   if (claim->is_asked)
     return true;
   if (named)
-    return claim_names_given(o, claim) && !is_left_out(o, claim);
+    return claim_names_given(o, claim);
   return !o->value[OPTION_PROPERTY].given || (runs & OPTIONS_ACCEPTANCE) != 0;
 }
 
@@ -192,11 +186,17 @@ static void warn_counted(const struct plan *p) {
   }
 }
 
-/* True if the search, with the methods chosen for it, meets every safety error. Partial order
- * reduction of a product preserves only what the claim accepts. */
-static bool covers(const struct plan *p, const struct claim *claim) {
-  return claim == NULL ||
-         (claim_follows_all(form_of(p, claim)) && p->search.reduce.kind == NULL);
+/* Partial order reduction of a product preserves only what the claim accepts. */
+bool plan_covers(const struct claim *claim, const struct search_options *search) {
+  return claim == NULL || (claim_follows_all(claim) && search->reduce.kind == NULL);
+}
+
+static void note_idle_fairness(const struct plan *p) {
+  for (uint32_t i = 0; i < p->n_tasks; i++)
+    if (p->task[i].claim != TS_NONE && claim_of(p, &p->task[i])->has_cycles)
+      return;
+  if (p->search.fairness != SEARCH_UNFAIR && !p->o->value[OPTION_QUIET].given)
+    fputs("note: --fairness has no effect: no liveness property is checked\n", p->o->messages);
 }
 
 /* True if the model has an assertion or a step that may fail. */
@@ -208,15 +208,16 @@ static bool may_be_unsafe(const struct loaded *l) {
   return shape->n_properties > 0;
 }
 
-/* True if the tasks so far, all for claims, need a safety search behind them. */
+/* True if the tasks so far, all for claims, may need a safety search behind them. Under the
+ * automatic plan that depends on the stage in which they end. */
 static bool implies_safety(struct plan *p) {
   if (p->loaded->checked != 0) /* these facts are tested on the system alone */
     return true;
   if (p->n_invariants == 0 && !(p->o->value[OPTION_LTL].given && may_be_unsafe(p->loaded)))
     return false;
-  for (uint32_t i = 0; i < p->n_tasks && p->n_invariants == 0; i++) {
+  for (uint32_t i = 0; i < p->n_tasks && p->n_invariants == 0 && !p->is_automatic; i++) {
     choose_methods(p, &p->task[i]);
-    if (covers(p, claim_of(p, &p->task[i])))
+    if (plan_covers(plan_claim(p, &p->task[i], p->loaded), &p->search))
       return false;
   }
   return true;
@@ -237,8 +238,6 @@ static const char *choose_tasks(struct plan *p) {
   for (uint32_t i = 0; i < shape->n_claims; i++)
     if (is_chosen(p->o, &shape->claim[i]))
       task[p->n_tasks++] = (struct plan_task){.claim = i};
-  if (p->n_tasks > 1)
-    p->methods.judged.asked |= RULES_SEVERAL;
   if (n == 0 && shape->n_unchecked == 0)
     p->methods.judged.asked |= RULES_STATES;
   if (!states)
@@ -253,8 +252,10 @@ static const char *choose_tasks(struct plan *p) {
           p->o->messages);
   if (why == NULL)
     why = refusal(p);
-  if (why == NULL)
+  if (why == NULL) {
     warn_counted(p);
+    note_idle_fairness(p);
+  }
   if (why == NULL && !states && implies_safety(p))
     task[p->n_tasks++] = (struct plan_task){.claim = TS_NONE, .is_implied = true};
   return why;
@@ -300,19 +301,16 @@ const char *plan_choose(struct plan *p) {
 
 /* ---- a task ---------------------------------------------------------------------------- */
 
-const struct claim *plan_begin(struct plan *p, struct plan_task *task) {
-  const struct claim *claim = claim_of(p, task);
+void plan_begin(struct plan *p, const struct plan_task *task) {
   choose_methods(p, task);
-  task->covers = covers(p, claim);
-  return claim == NULL ? NULL : form_of(p, claim);
+}
+
+const struct claim *plan_claim(const struct plan *p, const struct plan_task *task,
+                               const struct loaded *l) {
+  return task->claim == TS_NONE ? NULL : form_of(p, &l->ts->shape->claim[task->claim]);
 }
 
 const char *plan_omission(const struct plan *p) {
-  const struct ts_shape *shape = p->loaded->ts->shape;
-  for (uint32_t i = 0; i < shape->n_claims; i++)
-    if (is_left_out(p->o, &shape->claim[i]))
-      return "only the first automaton of the file was checked, because a checkpoint holds one "
-             "search: split the file, or run without a checkpoint";
   return p->omits_claims
              ? "no safety error, but these methods cannot check the claims of the model"
              : NULL;

@@ -9,7 +9,6 @@
 struct plan_task {
   uint32_t claim;  /* of the shape; TS_NONE: safety */
   bool is_implied; /* the safety search behind a formula or an invariant; the last task */
-  bool covers;     /* set by plan_begin(): a complete search meets every safety error */
 };
 
 struct plan {
@@ -19,6 +18,7 @@ struct plan {
   const char *const *invariant;
   uint32_t n_invariants;
   struct net_queries queries; /* n is 0: none were given */
+  bool is_automatic;          /* tasks go through the stages of stages.h */
   /* From methods_read(), then adjusted to the current task. */
   struct methods methods;
   struct search_options search;
@@ -31,8 +31,13 @@ struct plan {
 
 /* Lists the tasks for the compiled model. Returns why the request is refused, or NULL. */
 const char *plan_choose(struct plan *);
-/* Sets the methods for a task. Returns its claim as the engine needs it, or NULL for safety. */
-const struct claim *plan_begin(struct plan *, struct plan_task *);
+/* Sets `search` and `order` to the methods that the options give a task. */
+void plan_begin(struct plan *, const struct plan_task *);
+/* The task's claim in a variant of the model, as the engine needs it; NULL for safety. */
+const struct claim *plan_claim(const struct plan *, const struct plan_task *,
+                               const struct loaded *);
+/* True if a complete search for this claim meets every safety error. */
+bool plan_covers(const struct claim *, const struct search_options *);
 /* Why the tasks cannot verify all that was asked, or NULL. */
 const char *plan_omission(const struct plan *);
 

@@ -9,34 +9,20 @@
  */
 #include "driver/replay.h"
 
-#include "ts/product/product.h"
-
 #include <string.h>
 
-/* The claim of that name, in the form in which the search had it. */
-static const struct claim *claim_again(struct loaded *l, const char *name, bool is_general) {
-  const struct ts_shape *shape = l->ts->shape;
-  for (uint32_t i = 0; i < shape->n_claims; i++) {
-    if (strcmp(shape->claim[i].name, name) != 0)
-      continue;
-    if (!is_general)
-      return &shape->claim[i];
-    struct claim *general = ARENA_NEW(l->arena, struct claim);
-    *general = claim_general(&shape->claim[i]);
-    return general;
-  }
-  return NULL;
-}
-
-static bool compile_again(struct loaded *l, struct system *s) {
-  const struct claim *claim = s->base->shape->product_of;
-  const char *name = claim == NULL ? NULL : claim->name;
-  const bool is_general = claim != NULL && claim->is_general;
-  system_close(s);
-  l->reductions &= ~(unsigned)IR_DEAD;
-  if (!loaded_again(l, l->o, options_warn_truncation(l->o)))
+/* The attempt's system in the variant without dead variable reduction. */
+static bool open_unreduced(struct attempt *a, struct variants *variants, struct system *s) {
+  struct variant_key key = a->variant->key;
+  key.reductions &= ~(uint32_t)IR_DEAD;
+  key.control = 0;
+  a->unreduced = variants_take(variants, key, NULL);
+  if (a->unreduced == NULL)
     return false;
-  return system_open(s, l, name == NULL ? NULL : claim_again(l, name, is_general)) == NULL;
+  const struct loaded *l = a->unreduced->loaded;
+  if (a->unreduced != &variants->first)
+    variants_retire(variants, a->unreduced);
+  return system_open(s, l, plan_claim(a->plan, a->task, l)) == NULL;
 }
 
 /* The cycle once more, before it begins. False: no memory. */
@@ -73,24 +59,29 @@ static bool is_run(const struct loaded *l, const struct system *s,
   return search_replay(s->base, trail, l->budget, count, &n) && n == trail->n_events;
 }
 
-void replay_unreduced(struct loaded *l, struct system *s, struct outcome *outcome) {
-  const struct search_trail *trail = &outcome->result->error.trail;
+bool replay_unreduced(struct attempt *a, struct variants *variants) {
+  const struct loaded *l = a->variant->loaded;
+  struct outcome *outcome = &a->outcome;
+  struct search_trail *trail = &a->result.error.trail;
+  struct system s = {0};
   if (!(l->reductions & IR_DEAD) || l->model == NULL)
-    return;
-  bool fine = compile_again(l, s);
-  if (fine && trail->n_cycle > 0 && !is_run(l, s, trail))
+    return true;
+  bool fine = open_unreduced(a, variants, &s);
+  if (fine && trail->n_cycle > 0 && !is_run(l, &s, trail))
     fine = go_round(l, outcome);
-  if (fine && is_run(l, s, trail)) {
-    outcome->shape = s->base->shape;
-    outcome->system = l->ts->shape;
-    return;
+  if (fine && is_run(l, &s, trail)) {
+    system_close(&a->system);
+    a->system = s;
+    outcome->shape = s.base->shape;
+    outcome->system = a->unreduced->loaded->ts->shape;
+    return true;
   }
-  outcome->result->error.trail.initial = TS_NONE;
-  if (!fine) {
-    fputs("warning: too little memory is left to show the counterexample\n", l->o->messages);
-    return;
-  }
+  system_close(&s);
+  trail->initial = TS_NONE;
+  if (!fine)
+    return false;
   outcome->reason = "the counterexample does not replay in the model without reductions";
   outcome->verdict = OUTCOME_INCONCLUSIVE;
   fprintf(l->o->messages, "internal error: %s\n", outcome->reason);
+  return true;
 }

@@ -1,13 +1,12 @@
-/* replay.h - the counterexample of a reduced model, with the values of the model itself. */
+/* replay.h - the counterexample of a reduced model, replayed with its true values. */
 #ifndef CAIRN_DRIVER_REPLAY_H
 #define CAIRN_DRIVER_REPLAY_H
 
-#include "driver/system.h"
+#include "driver/attempt.h"
 
-#include "report/outcome.h"
-
-/* If dead variables were reset, recompiles the model without that and replaces the system. The
- * outcome's trail becomes one of the new system, or is dropped with a message. */
-void replay_unreduced(struct loaded *, struct system *, struct outcome *);
+/* Moves an attempt with a counterexample to the variant without dead variable reduction. If the
+ * counterexample does not replay there, the outcome becomes inconclusive. False if memory ran
+ * out: the attempt has no counterexample then. */
+bool replay_unreduced(struct attempt *, struct variants *);
 
 #endif

@@ -137,6 +137,8 @@ static bool agrees(const struct plan *p, const struct option_given *given,
                             *b = &p->o->value[given->option];
   const struct option_entry *e = options_entry(given->option);
   switch (given->option) {
+  case OPTION_PLAN:
+    return (a->number == OPTIONS_PLAN_AUTO) == p->is_automatic;
   case OPTION_ORDER:
     return same_order(p, asked);
   case OPTION_STORE:

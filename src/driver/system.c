@@ -27,13 +27,19 @@ bool system_wrap(struct system *s, const struct loaded *l) {
   return s->ts != NULL;
 }
 
-void system_close(struct system *s) {
+void system_unwrap(struct system *s) {
   ts_facts_close(s->facts);
   ts_diamond_close(s->diamond);
   if (s->checker != NULL)
     ts_check_close(s->checker);
+  s->facts = s->diamond = s->checker = NULL;
+  s->ts = s->base;
+}
+
+void system_close(struct system *s) {
+  system_unwrap(s);
   ts_product_close(s->product);
-  s->facts = s->diamond = s->checker = s->product = NULL;
+  s->product = NULL;
 }
 
 /* Of --check merge and dead: how many states were not tested. */

@@ -21,6 +21,8 @@ bool system_wrap(struct system *, const struct loaded *);
 /* After the search: prints what the decorators found, and sets *doubt if that spoils the
  * verdict. */
 void system_judge(const struct system *, const struct options *, const char **doubt);
+/* Closes the decorators. */
+void system_unwrap(struct system *);
 /* May be called twice. */
 void system_close(struct system *);
 

@@ -320,6 +320,8 @@ struct ir_model {
   bool end_needs_empty; /* a valid end needs empty channels */
   bool uses_priority;   /* only executable processes of the highest priority move */
   bool uses_last;
+  /* The first use of a priority, of _last, and of enabled() or pc_value(). */
+  struct span priority_use, last_use, status_use;
   bool wants_control;               /* ir_control() is to be called */
   bool wants_backward, wants_lists; /* ir_undo() is; lists are to be compiled, too */
   const struct observed *assumed;   /* by ir_undo(), of this layout (assume.c); or NULL */

@@ -262,7 +262,7 @@ static bool check_it(struct cairn *c, const struct line *line) {
       .options = o, .host = {.progress = show_progress, .context = c}});
   if (c->driver == NULL)
     return false;
-  driver_write_json(c->driver);
+  driver_write_reports(c->driver);
   note_reason(c);
   return true;
 }

@@ -186,6 +186,10 @@ struct native *native_open(struct ir_model *model, const struct native_options *
   return native;
 }
 
+void native_retire(struct native *native) {
+  build_cancel(native->build);
+}
+
 void native_close(struct native *native) {
   if (native == NULL)
     return;

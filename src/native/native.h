@@ -48,6 +48,8 @@ struct native_failure {
  * is forbidden, or compiler NATIVE_CC is chosen and fails. */
 struct native *native_open(struct ir_model *, const struct native_options *, struct budget *,
                            struct native_failure *failure);
+/* No long search will use the model any more: the system's compiler is not needed. */
+void native_retire(struct native *);
 /* Stops a compilation that is under way. */
 void native_close(struct native *);
 

@@ -14,7 +14,7 @@
 
 /* What writes a file, by its name or to standard output. */
 static const enum option written[] = {OPTION_TRAIL, OPTION_JSON, OPTION_OUTPUT, OPTION_RESULTS,
-                                      OPTION_CHART, OPTION_SVG,  OPTION_HTML};
+                                      OPTION_CHART, OPTION_SVG,  OPTION_HTML,   OPTION_JUNIT};
 
 /* Two of them in one file. */
 static bool check_targets(struct options *o) {
@@ -46,6 +46,8 @@ static bool check_files(struct options *o) {
   if (options_to_stdout(o, OPTION_TRAIL))
     return options_wrong(
         o, "--trail needs a file; standard output shows the counterexample anyway");
+  if (options_to_stdout(o, OPTION_JUNIT))
+    return options_wrong(o, "--junit needs a file; standard output shows the verdict");
   if (!check_targets(o) || !check_stdout(o))
     return false;
   for (uint32_t i = 0; i < sizeof written / sizeof written[0]; i++)

@@ -1,13 +1,9 @@
 /* figures.c - the figures of a run, for people. */
 #include "report/number.h"
 #include "report/outcome.h"
-
-#include "search/rules.h"
-#include "search/rules_traits.h"
-#include "ts/claim.h"
+#include "report/plan.h"
 
 #include <math.h>
-#include <string.h>
 
 /* At most this many level widths are printed; the JSON has all. */
 #define FIGURES_WIDTHS 16u
@@ -53,15 +49,23 @@ static void print_shares(const struct search_figures *f, FILE *out) {
             100 * (double)f->peak.stored / reached, 100 * (double)f->visited / reached);
 }
 
-/* How much smaller the model was made. */
-static void print_model(const struct outcome *run, FILE *out) {
+static void print_reductions(const struct outcome *run, FILE *out) {
+  const struct search_choice *choice = &run->result->figures.choice;
   if (run->merged != NULL)
-    fprintf(out, "merged      %s step%s of the model %s with the next one\n",
-            number_grouped(*run->merged).at, number_plural(*run->merged),
-            *run->merged == 1 ? "is one event" : "are one event each");
+    fprintf(out, "merged      %s step%s with the next one\n", number_grouped(*run->merged).at,
+            number_plural(*run->merged));
   if (run->cleared != NULL)
-    fprintf(out, "dead        %s variable%s set to zero after steps of the model\n",
-            number_grouped(*run->cleared).at, *run->cleared == 1 ? " is" : "s are");
+    fprintf(out, "dead        %s reset%s of dead variables\n", number_grouped(*run->cleared).at,
+            number_plural(*run->cleared));
+  if (choice->is_used)
+    fprintf(out,
+            "reduced     %s state%s by local steps, %s by process sets, %s by stubborn sets; "
+            "%s fully expanded for the proviso\n",
+            number_grouped(choice->reduced[SEARCH_GRADE_ALONE]).at,
+            number_plural(choice->reduced[SEARCH_GRADE_ALONE]),
+            number_grouped(choice->reduced[SEARCH_GRADE_CLUSTER]).at,
+            number_grouped(choice->reduced[SEARCH_GRADE_STUBBORN]).at,
+            number_grouped(choice->refused).at);
 }
 
 /* States that a complete search that goes backward has kept to its end: what was counted as
@@ -109,16 +113,6 @@ static void print_forgotten(const struct search_figures *f, FILE *out) {
             !f->first.is_pilot  ? "counters"
             : f->first.has_held ? "invariants, which held"
                                 : "invariants, which did not hold: searched again without");
-  if (f->choice.is_used)
-    fprintf(
-        out,
-        "reduced     %s state%s by steps that concern nobody else, %s by sets of processes, "
-        "%s by stubborn sets; %s could be, but all that was left led back\n",
-        number_grouped(f->choice.reduced[SEARCH_GRADE_ALONE]).at,
-        number_plural(f->choice.reduced[SEARCH_GRADE_ALONE]),
-        number_grouped(f->choice.reduced[SEARCH_GRADE_CLUSTER]).at,
-        number_grouped(f->choice.reduced[SEARCH_GRADE_STUBBORN]).at,
-        number_grouped(f->choice.refused).at);
   if (f->sweep.is_used)
     fprintf(out,
             "sweep-line  %s persistent state%s, %s round%s; at most %s state%s of one class\n",
@@ -221,128 +215,6 @@ static void print_memory(const struct outcome *run, bool all, FILE *out) {
           number_bytes(run->peak_resident).at, number_bytes(run->memory_limit).at);
 }
 
-/* Whether a store would do in place of the one in use: exact, and not refused. */
-static bool would_do(const struct outcome *run, const struct store_kind *kind) {
-  struct search_options other = *run->search;
-  other.store = (struct search_store_options){.kind = kind};
-  return (kind->has & STORE_EXACT) && search_refusal(&other) == NULL;
-}
-
-/* Small ones with two digits. */
-static void print_bytes(double bytes, FILE *out) {
-  fprintf(out, bytes < 1 ? "%.2f" : "%.1f", bytes);
-}
-
-/* "NAME (about N bytes per state, N MiB for these)"; where that is not so sure, "N to N bytes
- * per state, N MiB to N MiB for these". */
-static void print_store(const struct outcome *run, const struct search_estimate *e, FILE *out) {
-  const double states = (double)outcome_reached(&run->result->figures);
-  const uint64_t least = (uint64_t)(e->least * states), most = (uint64_t)(e->most * states);
-  const bool sure = e->most <= OUTCOME_SURE * e->least;
-  fprintf(out, "%s (%s", e->kind->name, sure ? "about " : "");
-  print_bytes(sure ? e->bytes : e->least, out);
-  if (!sure) {
-    fputs(" to ", out);
-    print_bytes(e->most, out);
-  }
-  fprintf(out, " bytes per state, %s%s%s for these)",
-          number_bytes(sure ? (uint64_t)(e->bytes * states) : least).at, sure ? "" : " to ",
-          sure ? "" : number_bytes(most).at);
-}
-
-/* How what was printed is known: the same search with these stores, or its beginning. */
-static void print_seen(const struct search_result *r, FILE *out) {
-  uint64_t all = 0, least = UINT64_MAX;
-  for (uint32_t i = 0; i < r->n_estimates; i++) {
-    const uint64_t states = r->estimate[i].states;
-    all = states > all ? states : all;
-    least = states < least ? states : least;
-  }
-  if (least == outcome_reached(&r->figures))
-    fputs(",\n            as the same search with these took", out);
-  else
-    fprintf(out, ",\n            as estimated from the first %s%s%s states",
-            number_grouped(least).at, all > least ? " to " : "",
-            all > least ? number_grouped(all).at : "");
-}
-
-/* The exact stores that are estimated to take less than the one in use, or, if there is none,
- * what the others would take. False: there are no estimates. */
-static bool print_smaller_stores(const struct outcome *run, FILE *out) {
-  const struct search_result *r = run->result;
-  const double now = search_estimated(r, r->store);
-  uint32_t smaller = 0, n = 0;
-  for (uint32_t i = 0; i < r->n_estimates; i++)
-    smaller += would_do(run, r->estimate[i].kind) && r->estimate[i].bytes < now;
-  for (uint32_t i = 0; i < r->n_estimates; i++) {
-    const struct search_estimate *e = &r->estimate[i];
-    if (!would_do(run, e->kind) || (smaller > 0 && e->bytes >= now))
-      continue;
-    fputs(n++ > 0       ? ",\n            "
-          : smaller > 0 ? "advice      try --store "
-                        : "estimates   ",
-          out);
-    print_store(run, e, out);
-  }
-  if (n > 0 && now > 0 && (smaller > 0 || !would_do(run, r->store)))
-    fprintf(out, ";\n            %s takes about %.1f here", r->store->name, now);
-  if (n > 0) {
-    print_seen(r, out);
-    fputs(smaller > 0 ? ";\n" : "\n", out);
-  }
-  return smaller > 0;
-}
-
-/* What else there is to try: the ways that keep an answer exact first. Nothing is named that
- * would be refused. */
-static void print_other_ways(const struct outcome *run, bool after, FILE *out) {
-  const struct claim *claim = run->shape->product_of;
-  const char *before = after ? "            or " : "advice      try ";
-  const bool exact = (run->result->store->has & STORE_EXACT) != 0;
-  const bool is_auto = strcmp(run->store, "auto") == 0;
-  const bool forgets = run->result->figures.forgetting.is_used;
-  const bool cycles = claim != NULL && claim->has_cycles;
-  const bool can_forget = is_auto || rules_can_forget(run->result->store);
-  const char *way[] = {
-      exact && !is_auto && !cycles && run->result->n_estimates == 0 ? "--store auto" : NULL,
-      run->reduce == NULL && !cycles ? "--reduce auto" : NULL,
-      forgets || cycles ? NULL
-      : can_forget      ? "--forget cache"
-                        : "--forget cache --store tree",
-      "more --memory",
-      !exact || forgets || cycles ? NULL
-      : is_auto                   ? "--allow-lossy, which may miss states"
-                                  : "--store auto --allow-lossy, which may miss states"};
-  for (size_t i = 0; i < sizeof way / sizeof *way; i++) {
-    if (way[i] == NULL)
-      continue;
-    fprintf(out, "%s%s", before, way[i]);
-    before = ", ";
-  }
-  fputc('\n', out);
-}
-
-static bool wants_memory(const struct outcome *run) {
-  const bool sized = run->forget != NULL && strstr(run->forget, "size=") != NULL;
-  const enum search_limit limit = run->result->limit;
-  return limit == SEARCH_MEMORY || (limit == SEARCH_TREE && !sized);
-}
-
-/* Ways to forget are in the order in which they helped where it was measured:
- * docs/benchmarks/forgetting.md.
- */
-static void print_advice(const struct outcome *run, FILE *out) {
-  const struct search_result *r = run->result;
-  if (wants_memory(run))
-    print_other_ways(run, print_smaller_stores(run, out), out);
-  if (r->limit != SEARCH_REVISITS)
-    return;
-  fprintf(out,
-          "advice      try %sa cache a quarter larger, or --forget "
-          "cache:share/16+in-degree+random;\n            --max-visits 0 goes on as before\n",
-          run->reduce == NULL ? "--reduce edge-lean, " : "");
-}
-
 static void print_states(const struct outcome *run, bool all, FILE *out) {
   const struct search_figures *f = &run->result->figures;
   if (all || f->forgetting.is_used)
@@ -364,16 +236,14 @@ static void print_states(const struct outcome *run, bool all, FILE *out) {
 }
 
 static void print_time(const struct outcome *run, bool all, FILE *out) {
-  const double search = run->result->figures.seconds;
   if (!all) {
-    fprintf(out, "time        %s\n",
-            number_seconds(run->parse_seconds + run->compile_seconds + search).at);
+    fprintf(out, "time        %s\n", number_seconds(run->totals.seconds).at);
     return;
   }
   fprintf(out, "time        parse %s", number_seconds(run->parse_seconds).at);
   if (run->compiler != NULL)
     fprintf(out, ", compile %s (%s)", number_seconds(run->compile_seconds).at, run->compiler);
-  fprintf(out, ", search %s\n", number_seconds(search).at);
+  fprintf(out, ", search %s\n", number_seconds(run->totals.search_seconds).at);
 }
 
 void outcome_print_figures(const struct outcome *run, bool all, FILE *out) {
@@ -388,11 +258,14 @@ void outcome_print_figures(const struct outcome *run, bool all, FILE *out) {
   if (all)
     print_shape(f, out);
   fprintf(out, "depth       %s\n", number_grouped(f->depth).at);
-  print_model(run, out);
+  if (all || run->plan == NULL)
+    print_reductions(run, out);
   print_forgotten(f, out);
   print_estimate(run, out);
   print_runs(run, out);
   print_memory(run, all, out);
   print_time(run, all, out);
-  print_advice(run, out);
+  if (run->plan != NULL)
+    plan_report_print(run->plan, out);
+  outcome_print_advice(run, out);
 }

@@ -6,6 +6,7 @@
 #include "report/diagnostics.h"
 #include "report/json.h"
 #include "report/outcome.h"
+#include "report/plan.h"
 #include "report/run_json.h"
 #include "report/unreached.h"
 #include "report/why.h"
@@ -70,6 +71,8 @@ static void write_claims(struct json *json, const struct outcome *run) {
     json_unsigned(json, "stored", c->stored);
     json_unsigned(json, "events", c->events);
     json_real(json, "seconds", c->seconds);
+    json_string(json, "stage", c->stage);
+    json_string(json, "trail", c->trail_file);
     json_close_object(json);
   }
   json_close_array(json);
@@ -294,7 +297,13 @@ static void write_costs(struct json *json, const struct outcome *run,
   json_object(json, "seconds", true);
   json_real(json, "parse", run->parse_seconds);
   json_real(json, "compile", run->compile_seconds);
-  json_real(json, "search", v->seconds);
+  json_real(json, "search", run->totals.search_seconds);
+  json_real(json, "total", run->totals.seconds);
+  json_close_object(json);
+  json_object(json, "totals", true);
+  json_unsigned(json, "searches", run->totals.searches);
+  json_unsigned(json, "states", run->totals.states);
+  json_unsigned(json, "events", run->totals.events);
   json_close_object(json);
   if (v->seconds > 0)
     json_real(json, "events_per_second", (double)v->events / v->seconds);
@@ -377,6 +386,7 @@ void outcome_write_json(const struct outcome *run, FILE *file) {
   json_string(&json, "reason", reason);
   free(reason);
   diagnostics_write(&json, "diagnostics", run->diag);
+  plan_report_write(run->plan, &json);
   json_string(&json, "order", run->order);
   if (run->reduce != NULL)
     json_string(&json, "reduce", run->reduce);

@@ -9,6 +9,7 @@
 #include "search/search.h"
 
 struct diag;
+struct plan_report;
 struct why;
 
 #include <stdio.h>
@@ -49,6 +50,8 @@ struct outcome_answer {
 struct outcome_claim {
   const char *name, *what; /* name NULL: the properties of states */
   const char *sentence;
+  const char *trail_file; /* or NULL */
+  const char *stage;      /* of the automatic plan, or NULL */
   enum outcome_verdict verdict;
   enum search_guarantee guarantee;
   enum search_fairness fairness; /* that its search assumed */
@@ -68,7 +71,16 @@ struct outcome_checkpoints {
   double seconds;          /* that writing took */
 };
 
+/* Of all searches of a command, those that were given up included. */
+struct outcome_totals {
+  uint64_t searches, states, events;
+  double search_seconds, seconds; /* the latter from the start to the verdict */
+};
+
 struct outcome {
+  struct outcome_totals totals;
+  const struct plan_report *plan; /* NULL: the automatic plan was not used */
+  bool could_reduce;              /* --reduce auto would add a reduction */
   struct outcome_checkpoints checkpoints;
   const char *version, *model;   /* of the program; as the user gave it */
   const struct ts_shape *shape;  /* NULL: rejected before there was one */
@@ -95,8 +107,7 @@ struct outcome {
   const struct outcome_marking *marking; /* NULL: the model is no net */
   const struct outcome_answer *answer; /* n_answers, to what was asked in place of a verdict */
   uint32_t n_answers;
-  const struct outcome_claim
-      *claim; /* n_claims, in the order in which they were searched for */
+  const struct outcome_claim *claim; /* n_claims, safety first unless it is implied */
   uint32_t n_claims;
   const char *compiler; /* "tcc", "cc", … in use at the end; NULL: there is none */
   double parse_seconds, compile_seconds;
@@ -150,10 +161,13 @@ void outcome_print_answers(const struct outcome *, FILE *);
 void outcome_print_verdict(const struct outcome *, FILE *, bool color);
 /* The same without the word for the verdict, and without a newline. */
 void outcome_print_sentence(const struct outcome *, FILE *);
-/* One line for each claim. */
-void outcome_print_claims(const struct outcome *, FILE *, bool color);
+/* A table with a row for each property, and the row of the totals that goes under it. */
+void outcome_print_properties(const struct outcome *, FILE *, bool color);
+void outcome_print_totals(const struct outcome *, FILE *);
 /* The aligned table of figures: those that a user needs, or all. */
 void outcome_print_figures(const struct outcome *, bool all, FILE *);
+/* After a limit: what to try, the most promising first. */
+void outcome_print_advice(const struct outcome *, FILE *);
 /* What was checked, or looked for up to an error, and what was not and how to ask for it. */
 void outcome_print_checked(const struct outcome *, FILE *);
 /* The statements that were never reached, if that is known; whether there are any. */

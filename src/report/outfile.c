@@ -12,15 +12,17 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-const struct outfile_kind outfile_trail = {"a trail", {"cairn trail "}},
-                          outfile_json = {"JSON of this program",
-                                          {"{\n  \"format\": 1,\n  \"cairn\": "}},
-                          outfile_graph = {"a graph", {"digraph ", "des ("}},
-                          outfile_chart = {"a chart", {"<?xml", "<svg"}},
-                          outfile_html = {"a page", {"<!DOCTYPE html>"}},
-                          outfile_checkpoint = {"a checkpoint",
-                                                {"\x89"
-                                                 "cairn\n"}};
+const struct outfile_kind
+    outfile_trail = {"a trail", {"cairn trail "}},
+    outfile_json = {"JSON of this program", {"{\n  \"format\": 1,\n  \"cairn\": "}},
+    outfile_junit = {"a JUnit report of this program",
+                     {"<?xml version=\"1.0\"?>\n<testsuites name=\"cairn\""}},
+    outfile_graph = {"a graph", {"digraph ", "des ("}},
+    outfile_chart = {"a chart", {"<?xml", "<svg"}},
+    outfile_html = {"a page", {"<!DOCTYPE html>"}},
+    outfile_checkpoint = {"a checkpoint",
+                          {"\x89"
+                           "cairn\n"}};
 
 bool outfile_holds_other(const char *path, const struct outfile_kind *kind) {
   struct stat info;

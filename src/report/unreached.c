@@ -117,13 +117,24 @@ static bool each(const struct outcome *run, enum unreached_kind kind,
 }
 
 struct printing {
+  const struct ts_notes *notes;
   FILE *out;
   const char *head;
   const char *process;
 };
 
+/* A process that loops forever has an end that no statement leads to: that is no finding. */
+static bool is_idle_end(const struct ts_notes *notes, const struct ts_statement *s) {
+  for (uint32_t i = 0; s->is_end && i < notes->n_statements; i++)
+    if (notes->statement[i].to == s->from && !notes->statement[i].is_end)
+      return false;
+  return s->is_end && !s->is_first;
+}
+
 static void print(void *context, const struct ts_statement *s) {
   struct printing *p = context;
+  if (is_idle_end(p->notes, s))
+    return;
   if (p->process == NULL || strcmp(p->process, s->process) != 0)
     fprintf(p->out, "%s%s in %s\n", p->process == NULL ? "\n" : "", p->head, s->process);
   p->process = s->process;
@@ -134,10 +145,10 @@ static void print(void *context, const struct ts_statement *s) {
 }
 
 bool outcome_print_unreached(const struct outcome *run, FILE *out) {
-  struct printing unreached = {out, "unreached", NULL};
-  struct printing never = {out, "never possible", NULL};
   if (!is_known(run))
     return false;
+  struct printing unreached = {ts_notes(run->shape), out, "unreached", NULL};
+  struct printing never = {ts_notes(run->shape), out, "never possible", NULL};
   each(run, UNREACHED, print, &unreached);
   each(run, UNREACHED_NEVER_POSSIBLE, print, &never);
   return unreached.process != NULL || never.process != NULL;

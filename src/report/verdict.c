@@ -8,6 +8,7 @@
 #include "report/outcome.h"
 #include "report/style.h"
 
+#include "base/utf8.h"
 #include "ts/claim.h"
 
 #include <string.h>
@@ -365,13 +366,42 @@ void outcome_print_verdict(const struct outcome *run, FILE *out, bool color) {
   fputc('\n', out);
 }
 
-void outcome_print_claims(const struct outcome *run, FILE *out, bool color) {
+static int widest_property(const struct outcome *run) {
+  int width = 0;
+  for (uint32_t i = 0; i < run->n_claims; i++)
+    width = utf8_width(run->claim[i].what) > width ? utf8_width(run->claim[i].what) : width;
+  return width;
+}
+
+static const char *word_of(const struct outcome_claim *c) {
+  return c->is_undecided ? "undecided" : outcome_verdict_name(c->verdict);
+}
+
+void outcome_print_properties(const struct outcome *run, FILE *out, bool color) {
+  const int width = widest_property(run);
+  size_t word = 0;
+  for (uint32_t i = 0; i < run->n_claims; i++)
+    word = strlen(word_of(&run->claim[i])) > word ? strlen(word_of(&run->claim[i])) : word;
   for (uint32_t i = 0; i < run->n_claims; i++) {
-    fprintf(out, "%s  ", run->claim[i].what);
-    if (run->claim[i].is_undecided)
-      fputs("undecided: its search ended at this error: ", out);
+    const struct outcome_claim *c = &run->claim[i];
+    fprintf(out, "%s%*s  ", c->what, width - utf8_width(c->what), "");
+    if (c->is_undecided)
+      fputs("undecided: ", out);
     else
-      print_word(run->claim[i].verdict, out, color);
-    fprintf(out, "%s\n", run->claim[i].sentence);
+      print_word(c->verdict, out, color);
+    fprintf(out, "%*s%s%s", (int)(word - strlen(word_of(c))), "",
+            c->is_undecided ? "its search ended at this error: " : "", c->sentence);
+    if (c->trail_file != NULL)
+      fprintf(out, "; see %s", c->trail_file);
+    fputc('\n', out);
   }
+}
+
+void outcome_print_totals(const struct outcome *run, FILE *out) {
+  const struct outcome_totals *t = &run->totals;
+  fprintf(out, "%-*s  %s state%s and %s event%s in %s search%s, %s\n", widest_property(run),
+          "total", number_grouped(t->states).at, number_plural(t->states),
+          number_grouped(t->events).at, number_plural(t->events),
+          number_grouped(t->searches).at, t->searches == 1 ? "" : "es",
+          number_seconds(t->seconds).at);
 }

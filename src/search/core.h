@@ -72,13 +72,14 @@ struct search {
   struct ts_event *kept_trail; /* of an error that may not be the first after all */
 
   struct worker *worker;
-  double began, before; /* before: seconds that it took in other processes */
+  double began, before; /* before: seconds that it took in other processes, less the pauses */
 };
 
 /* When to look at the clock. */
 struct worker_clock {
   double checked, next_progress;
   uint64_t work, next, step; /* events and expansions */
+  uint64_t due;              /* the work at which the next pause is due */
   double next_checkpoint;
   enum search_limit ending; /* this limit ends the search as soon as it was saved, */
   double ends_by;           /* or, if its order does not rest, at this time */
@@ -120,6 +121,8 @@ struct worker {
 
 /* save.c */
 
+/* Allocates what the rows of events note in a result. False if the budget is exhausted. */
+bool search_open_notes(struct search_result *, const struct ts_shape *);
 /* What decides how parts are opened, and all the rest: saved, or loaded into parts that were
  * just opened. False if memory ran out or the sink refused. */
 bool search_pass_head(struct search *, struct sink *);
@@ -208,6 +211,8 @@ void search_limit(struct search *, enum search_limit);
 void worker_begin_clock(struct worker *);
 /* Time, interruption and progress; to be called when work >= next. */
 void worker_check_limits(struct worker *);
+/* Between two expansions: gives the caller a pause. */
+void worker_pause(struct worker *);
 /* A call of the model's own code lasts: whether it is to be ended. */
 bool worker_asks_to_stop(void *worker);
 /* The tick of a batch, called within events of many steps. */
@@ -276,8 +281,13 @@ static inline bool worker_wants_cycle(const struct worker *w) {
 
 /* error/shorten.c */
 
-/* Makes the trail of a cycle shorter. The store is of no use for it, and may be closed. */
-void search_shorten_lasso(struct search *);
+/* Makes the trail shorter. The store is of no use for it, and may be closed. */
+void search_shorten_trail(struct search *);
+
+/* error/slice.c */
+
+/* Removes events that the error does not depend on from a trail without a cycle. */
+void search_slice_trail(struct search *);
 
 /* error/trail.c, continued */
 
@@ -285,6 +295,10 @@ void search_shorten_lasso(struct search *);
 void search_keep_trail(struct search *);
 /* Makes the trail of the error just noted, in place of that of another one. */
 void search_replace_trail(struct search *);
+/* Whether a state is the error noted, which is none of an event. Uses the rows to walk. */
+bool worker_is_error_state(struct worker *, const uint8_t *row, uint32_t length);
+/* Whether an edge is the error noted, which is one of an event. */
+bool worker_is_error_edge(const struct worker *, const struct ts_edge *);
 /* Makes the trail of the first error, if it was not kept, and replays it. */
 void search_confirm_trail(struct search *);
 

@@ -131,6 +131,7 @@ static void look_around(struct worker *w) {
     if (w->engine->attend != NULL)
       w->engine->attend(w);
   }
+  worker_pause(w);
   worker_checkpoint(w);
 }
 
@@ -146,7 +147,7 @@ void engine_explore_run(struct worker *w) {
       expand(w, &open);
     else if (!tree_resume(w))
       break;
-    if (w->clock.work >= w->clock.next || w->attention)
+    if (w->clock.work >= w->clock.next || w->clock.work >= w->clock.due || w->attention)
       look_around(w);
   }
   if (search_is_decided(s))

@@ -13,11 +13,14 @@ static const double PATIENCE_SECONDS = 2, PROGRESS_SECONDS = 0.1, LONG_SECONDS =
                     SHORT_SECONDS = 0.002;
 
 void worker_begin_clock(struct worker *w) {
+  const struct search_options *options = w->search->options;
   struct worker_clock *clock = &w->clock;
   clock->checked = clock_now();
   clock->next_progress = clock->checked + PROGRESS_SECONDS;
   clock->step = clock->next = FIRST_STEP;
-  clock->next_checkpoint = clock->checked + w->search->options->checkpoint.seconds;
+  clock->due = options->pause.call == NULL ? UINT64_MAX : 0;
+  clock->next_checkpoint =
+      clock->checked + options->checkpoint.seconds - options->checkpoint.elapsed;
 }
 
 /* What only the parts know. */
@@ -47,6 +50,7 @@ static void ask_parts(struct search *s, struct search_figures *figures) {
 void search_report(struct search *s) {
   ask_parts(s, &s->worker->figures);
   s->result->figures = s->worker->figures;
+  s->result->work = s->worker->clock.work;
 }
 
 /* Ends the search, but not before it was saved, if that can be soon. */
@@ -83,6 +87,21 @@ void worker_check_limits(struct worker *w) {
     if (!options->progress(options->context, &s->result->figures))
       end(w, SEARCH_INTERRUPTED, now);
   }
+}
+
+/* A search that is waiting to be saved has no time for pauses. */
+void worker_pause(struct worker *w) {
+  struct search *s = w->search;
+  const struct search_pause_options *pause = &s->options->pause;
+  if (pause->call == NULL || s->stop || search_is_decided(s) ||
+      w->clock.ending != SEARCH_NO_LIMIT)
+    return;
+  const double began = clock_now();
+  if (!pause->call(pause->context, &w->figures, w->clock.work, &w->clock.due))
+    search_limit(s, SEARCH_ABANDONED);
+  const double passed = clock_now() - began;
+  s->before -= passed;
+  w->clock.checked += passed;
 }
 
 /* From within a signal handler: nothing but plain numbers. */

@@ -60,7 +60,8 @@ const char *search_limit_text(enum search_limit limit) {
       "states were visited too often",
       "the search to be resumed could not be read",
       "all questions were answered",
-      "an event led back to the stack, where this reduction may lose states"};
+      "an event led back to the stack, where this reduction may lose states",
+      "the search gave way to another one"};
   return text[limit];
 }
 

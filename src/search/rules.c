@@ -186,10 +186,6 @@ static bool saves_formulas(const struct rules_case *c) {
   return (c->asked & RULES_CHECKPOINT) && (c->asked & RULES_FORMULAS);
 }
 
-static bool saves_several(const struct rules_case *c) {
-  return (c->asked & RULES_CHECKPOINT) && (c->asked & RULES_SEVERAL);
-}
-
 static bool saves_without_form(const struct rules_case *c) {
   return (c->asked & RULES_CHECKPOINT) && !(c->search->store.kind->has & STORE_SAVES);
 }
@@ -428,19 +424,13 @@ const struct rule rules[] = {
      "what was found of the formulas of --queries is not in the file of --checkpoint and "
      "--resume",
      "leave out one of them", "--checkpoint FILE --queries FILE", "--checkpoint FILE", false},
-    {"checkpoint, questions", saves_several,
-     "--checkpoint and --resume are for one search, and several questions take one each",
-     "ask for --property safety, or for one formula with --claim NAME",
-     "--checkpoint FILE --ltl true --ltl false", "--checkpoint FILE --ltl true", false},
 
     {"deadlocks", deadlocks_without_states,
      "--no-deadlock and --end-queues only have an effect where something is asked of states",
      "add --property safety, or leave them out", "--ltl []<>x==0 --no-deadlock",
      "--ltl []<>x==0 --no-deadlock --property safety", true},
-    {"cycles", cycles_without_runs,
-     "--cycles and --fairness only have an effect where something is asked of runs without end",
-     "add --ltl, --claim or --property acceptance, or leave them out", "--cycles ndfs", "",
-     true},
+    {"cycles", cycles_without_runs, "--cycles only has an effect on a liveness property",
+     "add --ltl, --claim or --property acceptance, or leave it out", "--cycles ndfs", "", true},
     {"cycles, order", cycles_without_path,
      "--cycles {cycles} follows the path of a depth-first search, and --order {order} has none",
      "use --order {orders with a path}", "--ltl []<>x==0 --cycles ndfs --order bfs",

@@ -28,8 +28,19 @@ static void pass_store_kind(const struct store_kind **kind, struct sink *sink) {
     *kind = store_kinds[which];
 }
 
+static void pass_moves(struct search_result *result, struct sink *sink) {
+  sink_pass(sink, &result->n_moves, sizeof result->n_moves);
+  if (result->n_moves > SEARCH_MOST_MOVES)
+    sink_refuse(sink, "has more moves of states than there can be");
+  for (uint32_t i = 0; i < result->n_moves && sink_is_fine(sink); i++) {
+    struct search_move *move = &result->move[i];
+    pass_store_kind(&move->to, sink);
+    sink_pass(sink, &move->states, sizeof move->states);
+    sink_pass(sink, &move->seconds, sizeof move->seconds);
+  }
+}
+
 bool search_pass_head(struct search *s, struct sink *sink) {
-  struct search_result *result = s->result;
   struct store_config *config = &s->store_config;
   bool is_made = tree_is_made(s);
   sink_section(sink, "search");
@@ -43,48 +54,65 @@ bool search_pass_head(struct search *s, struct sink *sink) {
   sink_pass(sink, &config->room, sizeof config->room);
   sink_pass(sink, &is_made, sizeof is_made);
   s->resumes_tree = is_made && sink_is_read(sink);
-  sink_pass(sink, &result->n_moves, sizeof result->n_moves);
-  if (result->n_moves > SEARCH_MOST_MOVES)
-    sink_refuse(sink, "has more moves of states than there can be");
-  for (uint32_t i = 0; i < result->n_moves && sink_is_fine(sink); i++) {
-    struct search_move *move = &result->move[i];
-    pass_store_kind(&move->to, sink);
-    sink_pass(sink, &move->states, sizeof move->states);
-    sink_pass(sink, &move->seconds, sizeof move->seconds);
-  }
+  pass_moves(s->result, sink);
   return sink_is_fine(sink);
+}
+
+static bool pass_trail(struct search_result *result, struct sink *sink) {
+  struct search_trail *trail = &result->error.trail;
+  bool has_trail = trail->event != NULL;
+  sink_pass(sink, &has_trail, sizeof has_trail);
+  if (!has_trail)
+    return sink_is_fine(sink);
+  sink_pass(sink, &trail->initial, sizeof trail->initial);
+  sink_pass(sink, &trail->n_events, sizeof trail->n_events);
+  sink_pass(sink, &trail->n_cycle, sizeof trail->n_cycle);
+  uint64_t bytes = (trail->n_events + UINT64_C(1)) * sizeof *trail->event;
+  if (sink_is_read(sink)) {
+    trail->event =
+        sink_is_fine(sink) ? budget_alloc(result->budget, BUDGET_OTHER, bytes) : NULL;
+    if (trail->event == NULL)
+      return false;
+    result->trail_bytes = bytes;
+  }
+  sink_pass(sink, trail->event, trail->n_events * sizeof *trail->event);
+  return sink_is_fine(sink);
+}
+
+static void pass_error_kind(struct search_error *error, struct sink *sink) {
+  sink_pass(sink, &error->kind, sizeof error->kind);
+  sink_pass(sink, &error->index, sizeof error->index);
+  sink_pass(sink, &error->in_last_event, sizeof error->in_last_event);
 }
 
 /* The first error and its trail, if it was made. */
 static bool pass_error(struct search *s, struct sink *sink) {
-  struct search_error *error = &s->result->error;
-  bool has_trail = error->trail.event != NULL;
-  sink_pass(sink, &error->kind, sizeof error->kind);
-  sink_pass(sink, &error->index, sizeof error->index);
-  sink_pass(sink, &error->in_last_event, sizeof error->in_last_event);
+  pass_error_kind(&s->result->error, sink);
   sink_pass(sink, &s->found, sizeof s->found);
-  sink_pass(sink, &has_trail, sizeof has_trail);
-  if (!has_trail)
-    return sink_is_fine(sink);
-  sink_pass(sink, &error->trail.initial, sizeof error->trail.initial);
-  sink_pass(sink, &error->trail.n_events, sizeof error->trail.n_events);
-  sink_pass(sink, &error->trail.n_cycle, sizeof error->trail.n_cycle);
-  uint64_t bytes = (error->trail.n_events + UINT64_C(1)) * sizeof *error->trail.event;
-  if (sink_is_read(sink)) {
-    error->trail.event =
-        sink_is_fine(sink) ? budget_alloc(s->budget, BUDGET_OTHER, bytes) : NULL;
-    if (error->trail.event == NULL)
+  const bool fine = pass_trail(s->result, sink);
+  if (sink_is_read(sink))
+    s->kept_trail = s->result->error.trail.event;
+  return fine;
+}
+
+bool search_open_notes(struct search_result *result, const struct ts_shape *shape) {
+  result->n_statements = ts_notes(shape)->n_statements;
+  if (shape->n_truncations > 0) {
+    result->truncated_bytes = shape->n_truncations * sizeof *result->truncated;
+    result->truncated = budget_alloc(result->budget, BUDGET_OTHER, result->truncated_bytes);
+    if (result->truncated == NULL)
       return false;
-    s->kept_trail = error->trail.event;
-    s->result->trail_bytes = bytes;
   }
-  sink_pass(sink, error->trail.event, error->trail.n_events * sizeof *error->trail.event);
-  return sink_is_fine(sink);
+  if (ts_notes(shape)->n_statements > 0) {
+    result->reached = budget_alloc(result->budget, BUDGET_OTHER, ts_notes(shape)->n_statements);
+    result->endless = budget_alloc(result->budget, BUDGET_OTHER, ts_notes(shape)->n_statements);
+    return result->reached != NULL && result->endless != NULL;
+  }
+  return true;
 }
 
 /* What the rows of events have noted. */
-static void pass_notes(struct search *s, struct sink *sink) {
-  struct search_result *result = s->result;
+static void pass_notes(struct search_result *result, struct sink *sink) {
   sink_same(sink, result->truncated_bytes, "is of another model");
   sink_same(sink, result->n_statements, "is of another model");
   if (result->truncated != NULL)
@@ -134,7 +162,7 @@ bool search_pass(struct search *s, struct sink *sink) {
   struct worker *w = s->worker;
   if (!pass_figures(s, sink))
     return false;
-  pass_notes(s, sink);
+  pass_notes(s->result, sink);
   if (!pass_store(s, sink) || !tree_pass(s, sink))
     return false;
   if (s->way.of == WAY_PARENTS && !parents_pass(&s->parents, sink))
@@ -154,6 +182,29 @@ bool search_pass(struct search *s, struct sink *sink) {
 void search_save(struct search *s, struct sink *sink) {
   if (search_pass_head(s, sink))
     search_pass(s, sink);
+}
+
+bool search_result_pass(struct search_result *result, const struct ts_shape *shape,
+                        struct sink *sink) {
+  struct search_figures figures = result->figures;
+  figures.level.width = NULL;
+  sink_section(sink, "result");
+  sink_pass(sink, &figures, sizeof figures);
+  if (sink_is_read(sink)) {
+    result->figures = figures;
+    result->figures.level.width = NULL;
+    result->error.trail.initial = TS_NONE;
+    if (!search_open_notes(result, shape))
+      return false;
+  }
+  sink_pass(sink, &result->verdict, sizeof result->verdict);
+  sink_pass(sink, &result->guarantee, sizeof result->guarantee);
+  sink_pass(sink, &result->work, sizeof result->work);
+  pass_store_kind(&result->store, sink);
+  pass_moves(result, sink);
+  pass_notes(result, sink);
+  pass_error_kind(&result->error, sink);
+  return pass_trail(result, sink);
 }
 
 void worker_checkpoint(struct worker *w) {

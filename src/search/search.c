@@ -39,24 +39,6 @@ static bool open_store(struct search *s) {
   return search_open_store(s->worker, s->store_kind, &config, &s->store, &s->worker->store);
 }
 
-/* What the rows of events are to note. */
-static bool open_notes(struct search *s) {
-  const struct ts_shape *shape = s->shape;
-  struct search_result *result = s->result;
-  if (shape->n_truncations > 0) {
-    result->truncated_bytes = shape->n_truncations * sizeof *result->truncated;
-    result->truncated = budget_alloc(s->budget, BUDGET_OTHER, result->truncated_bytes);
-    if (result->truncated == NULL)
-      return false;
-  }
-  if (ts_notes(shape)->n_statements > 0) {
-    result->reached = budget_alloc(s->budget, BUDGET_OTHER, ts_notes(shape)->n_statements);
-    result->endless = budget_alloc(s->budget, BUDGET_OTHER, ts_notes(shape)->n_statements);
-    return result->reached != NULL && result->endless != NULL;
-  }
-  return true;
-}
-
 /* The watch of who asked to see new states. */
 static uint32_t visit(void *context, struct rows *rows, uint32_t from, uint32_t to, bool put) {
   const struct worker *w = context;
@@ -77,7 +59,8 @@ static bool open_parts(struct search *s) {
   struct worker *w = s->worker;
   const struct engine *engine = w->engine;
   struct sink *resume = s->options->checkpoint.resume;
-  if (!open_notes(s) || (resume != NULL && !search_pass_head(s, resume)))
+  if (!search_open_notes(s->result, s->shape) ||
+      (resume != NULL && !search_pass_head(s, resume)))
     return false;
   s->hash = hash_open(s->shape, s->options->seed, s->budget);
   if (s->hash == NULL || !open_store(s) || !worker_open_walk(w) || !tree_open(w, worker_tick))
@@ -188,12 +171,17 @@ static void conclude(struct search *s) {
   if (w->frontier != NULL && (w->order->traits & FRONTIER_LEVELS))
     result->figures.level.width = w->order->widths(w->frontier, &result->level_bytes);
   worker_close_order(w); /* its memory may be what the trail needs */
-  if (result->error.trail.n_cycle > 0) {
+  const bool shortens = s->options->shortens && result->error.trail.n_cycle == 0;
+  if (shortens)
+    search_confirm_trail(s);
+  if (result->error.trail.n_cycle > 0 ||
+      (shortens && result->error.trail.initial != TS_NONE && result->internal_error == NULL)) {
     close_engine(w);
     close_store(s);
-    search_shorten_lasso(s);
+    search_shorten_trail(s);
   }
-  search_confirm_trail(s);
+  if (result->internal_error == NULL)
+    search_confirm_trail(s);
   judge(s);
 }
 
@@ -266,11 +254,17 @@ void search_run_once(const struct ts *ts, const struct search_options *options,
   first_end(&first);
 }
 
+void search_result_trim(struct search_result *result) {
+  array_free(result->budget, BUDGET_OPEN, (uint64_t *)(uintptr_t)result->figures.level.width,
+             result->level_bytes);
+  result->figures.level.width = NULL;
+  result->level_bytes = 0;
+}
+
 void search_result_free(struct search_result *result) {
   struct budget *budget = result->budget;
   budget_free(budget, BUDGET_OTHER, result->truncated, result->truncated_bytes);
-  array_free(budget, BUDGET_OPEN, (uint64_t *)(uintptr_t)result->figures.level.width,
-             result->level_bytes);
+  search_result_trim(result);
   budget_free(budget, BUDGET_OTHER, result->error.trail.event, result->trail_bytes);
   if (result->reached != NULL)
     budget_free(budget, BUDGET_OTHER, result->reached, result->n_statements);
@@ -278,6 +272,5 @@ void search_result_free(struct search_result *result) {
     budget_free(budget, BUDGET_OTHER, result->endless, result->n_statements);
   result->truncated = NULL;
   result->reached = result->endless = NULL;
-  result->figures.level.width = NULL;
   result->error.trail = (struct search_trail){.initial = TS_NONE};
 }

@@ -32,7 +32,8 @@ enum search_limit {
   SEARCH_REVISITS, /* states are visited again and again */
   SEARCH_UNREADABLE, /* what was to be resumed is refused: the sink says why */
   SEARCH_ANSWERED,   /* who was shown each state has seen enough */
-  SEARCH_CYCLE /* an event led back to the stack, and the reduction may lose states then */
+  SEARCH_CYCLE,    /* an event led back to the stack, and the reduction may lose states then */
+  SEARCH_ABANDONED /* by the caller, in a pause */
 };
 
 enum search_error_kind {
@@ -64,6 +65,8 @@ struct search_order_options {
   const struct frontier_kind *kind;
   uint64_t parameter[2];
   const struct measure *measure; /* of orders that go by one */
+  /* Depth-first, without parents: the order in which the successors of a state are taken. */
+  enum search_siblings { SEARCH_AS_FIRED, SEARCH_REVERSED, SEARCH_SHUFFLED } siblings;
 };
 
 struct search_store_options {
@@ -119,6 +122,7 @@ struct sink;
 /* Saving a search between two expansions, so that another process can go on with it. */
 struct search_checkpoint_options {
   double seconds;  /* between two; 0: never */
+  double elapsed;  /* of these, before the search began */
   uint64_t visits; /* for tests: once, after that many; 0: never */
   /* Called when it is time: search_save() what goes where. False asks to stop
    * (SEARCH_INTERRUPTED). */
@@ -128,6 +132,16 @@ struct search_checkpoint_options {
    * it ends: the search goes on from there. Where the sink refuses it, or memory runs out, it
    * ends at once, with SEARCH_UNREADABLE or SEARCH_MEMORY. NULL: it begins anew. */
   struct sink *resume;
+};
+
+/* Between two expansions the caller may do something else, such as another search. Work is the
+ * number of events and expansions, so pauses that go by it repeat exactly. */
+struct search_pause_options {
+  /* Called after the first step, whenever the work has reached *due, which it then raises, and
+   * a few hundred times per second in between. False ends the search (SEARCH_ABANDONED). The
+   * time in here counts towards the time limit, but not in the figures. NULL: no pauses. */
+  bool (*call)(void *context, const struct search_figures *, uint64_t work, uint64_t *due);
+  void *context;
 };
 
 /* Which runs count as errors: those in which no process is kept from moving that could move,
@@ -156,9 +170,11 @@ struct search_options {
   bool keep_going;      /* count all errors, report the first */
   bool parents;         /* bfs: keep what counterexamples need (1.3 bytes per state) */
   bool as_found;        /* for benchmarks: a cycle is not made shorter */
-  uint64_t seed;        /* of the hash function */
+  bool shortens;        /* a counterexample without a cycle is made shorter, too */
+  uint64_t seed;        /* of the hash function, and of SEARCH_SHUFFLED */
   struct curve *growth; /* what the store takes is noted there, for an estimate; or NULL */
   struct search_checkpoint_options checkpoint;
+  struct search_pause_options pause;
   const struct watch *watch; /* told what happens (watch.h); or NULL */
   /* Called about ten times per second, with the figures so far; may be NULL.
    * False asks to stop (SEARCH_INTERRUPTED). */
@@ -306,6 +322,7 @@ struct search_result {
   struct search_error
       error; /* the first found; with bfs, a shortest (not with the sweep-line) */
   struct search_figures figures;
+  uint64_t work;                  /* events and expansions */
   const struct store_kind *store; /* in use at the end */
   struct search_move move[SEARCH_MOST_MOVES];
   uint32_t n_moves;
@@ -331,6 +348,11 @@ struct search_result {
  * fails is kept by the sink. */
 void search_save(struct search *, struct sink *);
 
+/* Saves the result of a complete search, or loads it into one that has only its budget. The
+ * widths of levels and the estimates are left out. False if memory ran out or the sink refused.
+ */
+bool search_result_pass(struct search_result *, const struct ts_shape *, struct sink *);
+
 /* Always fills *result; running out of memory is a result. A counterexample has
  * been replayed. */
 void search_run(const struct ts *, const struct search_options *, struct budget *,
@@ -338,6 +360,8 @@ void search_run(const struct ts *, const struct search_options *, struct budget 
 /* The same without estimating, where memory ran out, what other stores would have taken. */
 void search_run_once(const struct ts *, const struct search_options *, struct budget *,
                      struct search_result *);
+/* Frees the widths of the levels, which can be as large as the store was. */
+void search_result_trim(struct search_result *);
 void search_result_free(struct search_result *);
 
 /* Replays a trail from the initial state: calls `step` with each state in turn,

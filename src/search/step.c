@@ -7,6 +7,8 @@
 
 #include "search/tree/tree.h"
 
+#include "base/bits.h"
+
 #include <assert.h>
 #include <string.h>
 
@@ -187,6 +189,19 @@ static inline void name_parent(struct rows *rows, uint32_t from, uint64_t number
   }
 }
 
+/* Reverses or shuffles rows [from, n). */
+static STEP_APART void arrange(struct worker *w, struct rows *rows, uint32_t from) {
+  const struct search_options *options = w->search->options;
+  const uint32_t n = rows->batch.n;
+  uint64_t random = options->seed * UINT64_C(0x9E3779B97F4A7C15) + w->clock.work;
+  if (options->order.siblings == SEARCH_REVERSED)
+    for (uint32_t i = from, k = n; i + 1 < k; i++, k--)
+      rows_swap(rows, i, k - 1, w->walk.rows);
+  else
+    for (uint32_t i = from; i + 1 < n; i++)
+      rows_swap(rows, i, i + (uint32_t)(bits_next_random(&random) % (n - i)), w->walk.rows);
+}
+
 bool step_fire(struct worker *w, struct open *open) {
   struct search *s = w->search;
   struct rows *rows = open->into;
@@ -198,6 +213,8 @@ bool step_fire(struct worker *w, struct open *open) {
     more = root ? fire_root(w, open) : fire_state(w, open);
   if (w->reducer.tells_fired && !root)
     worker_reduction_fired(w, open, from, !more);
+  if (s->options->order.siblings != SEARCH_AS_FIRED)
+    arrange(w, rows, from);
   uint32_t n = rows->batch.n;
   name_parent(rows, from, open->number, rows->has_parents ? tree_name(s, open) : STORE_NONE);
   if ((w->watches.hear & WATCH_FIRED) && !watches_fired(&w->watches, open, from, more))

@@ -73,6 +73,18 @@ static inline void rows_move(struct rows *rows, uint32_t to, uint32_t from) {
   rows->hash[to] = rows->hash[from];
 }
 
+/* Exchanges two such rows; `spare` has room for one. */
+static inline void rows_swap(struct rows *rows, uint32_t a, uint32_t b, uint8_t *spare) {
+  const struct ts_edge edge = rows->batch.edge[a];
+  const uint64_t raw = rows->raw[a], hash = rows->hash[a];
+  memcpy(spare, rows_at(rows, a), rows->batch.stride);
+  rows_move(rows, a, b);
+  memcpy(rows_at(rows, b), spare, rows->batch.stride);
+  rows->batch.edge[b] = edge;
+  rows->raw[b] = raw;
+  rows->hash[b] = hash;
+}
+
 /* One state, copied, is all that there is; `raw`: its hash_raw(). */
 static inline void rows_set(struct rows *rows, const uint8_t *row, uint32_t length,
                             uint64_t raw) {

@@ -46,9 +46,10 @@ struct claim {
   const char *name; /* as the user may ask for it; no two claims of a model have the same */
   const char
       *alias; /* another name that selects it, or NULL; the automata of a file share one */
-  const char *what;    /* "ltl p", "never claim never_0" */
-  bool is_asked;       /* by the user, not by the model */
-  bool continues_file; /* an automaton after the first of its file */
+  const char *what;      /* "ltl p", "never claim never_0" */
+  struct ts_place place; /* in the model; none if it is given on the command line */
+  bool is_asked;         /* by the user, not by the model */
+  bool continues_file;   /* an automaton after the first of its file */
   uint32_t n_states, initial, n_marks;
   uint32_t n_stops; /* states from this one on are left at once; 0: there are none such */
   const struct claim_edge *edge; /* by source */

@@ -46,6 +46,8 @@ bool loaded_fail(struct loaded *l, int status, const char *format, ...) {
   va_end(list);
   l->status = status;
   l->why = l->said;
+  if (l->is_silent)
+    return false;
   fprintf(l->o->messages, "%serror:%s ", style_on(l->color, STYLE_BAD), style_off(l->color));
   fail_print_clean(l->o->messages, l->said);
   fputc('\n', l->o->messages);
@@ -56,7 +58,7 @@ bool loaded_fail(struct loaded *l, int status, const char *format, ...) {
 bool loaded_spent(struct loaded *l) {
   if (l->arena != NULL)
     arena_guard(l->arena, NULL);
-  return loaded_fail(l, 3, "the memory budget was reached before the model could run");
+  return loaded_fail(l, 3, LOADED_SPENT);
 }
 
 /* More than there is would end in a kill by the system instead of a verdict. What is free
@@ -383,6 +385,30 @@ bool loaded_parse(struct loaded *l, const char *const *invariant, uint32_t n) {
   arena_guard(l->arena, NULL);
   l->parse_seconds = clock_now() - begin;
   return fine;
+}
+
+bool loaded_copy(struct loaded *l, const struct loaded *original) {
+  const double begin = clock_now();
+  jmp_buf at;
+  *l = *original;
+  l->native = NULL;
+  l->ts = NULL;
+  l->compile_seconds = 0;
+  l->is_silent = true;
+  l->arena = arena_inside(original->arena);
+  if (setjmp(at) != 0)
+    return loaded_spent(l);
+  arena_guard(l->arena, &at);
+  l->diag = diag_open(l->arena);
+  const bool fine = parse_all(l, l->how.asked, l->how.n_asked);
+  arena_guard(l->arena, NULL);
+  l->parse_seconds = clock_now() - begin;
+  return fine || loaded_fail(l, 3, "%s: a file that it includes is gone", l->path);
+}
+
+void loaded_close_copy(struct loaded *l) {
+  native_close(l->native);
+  arena_close(l->arena);
 }
 
 const char *loaded_why_forward(const struct loaded *l) {

@@ -33,6 +33,7 @@ struct loaded {
   unsigned checked;           /* the same: whose facts are to be tested */
   uint32_t places; /* for processes, set before loaded_compile(); 0: as it seems best */
   double parse_seconds, compile_seconds;
+  bool is_silent;  /* failures are not printed */
   int status;      /* after a failure: what the program ends with */
   const char *why; /* and one sentence */
   char said[600];  /* room for it, so that saying it needs no memory */
@@ -50,6 +51,12 @@ bool loaded_again(struct loaded *, const struct options *, bool report_truncatio
 /* The same, with more places for processes. */
 bool loaded_grow(struct loaded *, const struct options *, bool report_truncation);
 void loaded_close(struct loaded *);
+
+/* Parses a compiled model again, silently and from the same texts, so that it can be compiled
+ * in another way. The copy has an arena inside the original's, and shares its budget: close it
+ * with loaded_close_copy(), also after a failure. */
+bool loaded_copy(struct loaded *copy, const struct loaded *original);
+void loaded_close_copy(struct loaded *);
 
 /* Whether the model is compiled from a checked one; else its language made it run. */
 static inline bool loaded_is_compiled(const struct loaded *l) {
@@ -78,6 +85,7 @@ const char *const *loaded_invariants(struct loaded *, const struct options *, ui
 bool loaded_fail(struct loaded *, int status, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
+#define LOADED_SPENT "the memory budget was reached before the model could run"
 /* The failure of a step that ran out of memory; false. */
 bool loaded_spent(struct loaded *);
 

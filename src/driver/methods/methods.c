@@ -217,13 +217,6 @@ static bool either(const struct options *o, enum option a, enum option b) {
   return o->value[a].given || o->value[b].given;
 }
 
-static bool is_repeated(const struct options *o, enum option option) {
-  uint32_t cursor = 0;
-  if (options_next(o, option, &cursor) == NULL)
-    return false;
-  return options_next(o, option, &cursor) != NULL;
-}
-
 /* What the rules look at beside the options of the search. */
 static unsigned asked(const struct options *o) {
   return (o->value[OPTION_RUNS].number > 1 ? RULES_RUNS : 0u) |
@@ -233,13 +226,11 @@ static unsigned asked(const struct options *o) {
          (either(o, OPTION_SELF_CHECK, OPTION_CHECK) ? RULES_CHECKED : 0u) |
          (o->value[OPTION_QUERIES].given ? RULES_FORMULAS : 0u) |
          (either(o, OPTION_LTL, OPTION_CLAIM) ? RULES_NAMED : 0u) |
-         (is_repeated(o, OPTION_LTL) ? RULES_SEVERAL : 0u) |
          (o->value[OPTION_NO_DEADLOCK].given ||
                   o->value[OPTION_END_QUEUES].number == OPTIONS_EMPTY
               ? RULES_DEADLOCKS
               : 0u) |
-         (o->value[OPTION_CYCLES].number + o->value[OPTION_FAIRNESS].number > 0 ? RULES_CYCLES
-                                                                                : 0u);
+         (o->value[OPTION_CYCLES].number > 0 ? RULES_CYCLES : 0u);
 }
 
 static const char *read_all(struct methods *m, const struct options *o, struct loaded *l,

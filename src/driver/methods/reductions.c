@@ -16,7 +16,7 @@
 #define NAME_DEAD  "dead"
 
 /* Fewer states, and it costs little where it brings nothing. */
-static const struct reduction_kind *automatic(void) {
+const struct reduction_kind *reducing_automatic(void) {
   uint32_t i = 0;
   while (reduction_kinds[i] != NULL && !(reduction_kinds[i]->traits & REDUCTION_CHOOSES))
     i++;
@@ -89,7 +89,7 @@ static const char *read_kind(struct loaded *l, const char *word, const char *end
   size_t length = (size_t)(end - word), name = strcspn(word, ":,");
   int shown = length > 60 ? 60 : (int)length;
   bool is_auto = is_word(word, length, NAME_AUTO);
-  const struct reduction_kind *kind = is_auto ? automatic() : by_name(word, name);
+  const struct reduction_kind *kind = is_auto ? reducing_automatic() : by_name(word, name);
   search->reduce.automatic |= is_auto;
   char names[300];
   seams_names(OPTION_REDUCE, names, sizeof names);

@@ -11,6 +11,8 @@
 const char *reducing_read(const struct options *, struct loaded *, struct search_options *,
                           const char **text);
 
+/* The reduction of events that --reduce auto takes. */
+const struct reduction_kind *reducing_automatic(void);
 /* Of --reduce auto, before the model is loaded: what else there is to make it smaller, as far
  * as no rule is broken by it. `judged` is what is asked otherwise, and gets what was chosen. */
 void reducing_choose(struct loaded *, struct search_options *, struct rules_case *judged);

@@ -4,31 +4,49 @@
 #include "driver/output/target.h"
 
 #include "base/source.h"
+#include "report/junit.h"
 #include "report/outfile.h"
 
 #include <errno.h>
 #include <string.h>
 #include <sys/stat.h>
 
+/* The files that describe the outcome. */
+static const struct report {
+  enum option option;
+  const struct outfile_kind *kind;
+  void (*write)(const struct outcome *, FILE *);
+  const char *unwritable;
+} reports[] = {
+    {OPTION_JSON, &outfile_json, outcome_write_json, "the JSON file cannot be written"},
+    {OPTION_JUNIT, &outfile_junit, junit_write, "the JUnit file cannot be written"}};
+
 /* A file that cannot be written should not be found out after hours. */
-bool outputs_probe_json(const struct options *o, struct outcome *outcome) {
-  const char *path = o->value[OPTION_JSON].text;
+static bool probe(const struct report *report, const struct options *o,
+                  struct outcome *outcome) {
+  const char *path = o->value[report->option].text;
   struct outfile probe;
   if (path == NULL || strcmp(path, "-") == 0)
     return true;
-  const struct target target = {OPTION_JSON, path, &outfile_json, o->value[OPTION_FORCE].given};
+  const struct target target = {report->option, path, report->kind,
+                                o->value[OPTION_FORCE].given};
   char why[TARGET_SENTENCE];
   if (target_refused(&target, NULL, why)) {
     fprintf(o->messages, "error: %s\n", why);
     return false;
   }
   if (!outfile_open(&probe, path)) {
-    outcome->reason = "the JSON file cannot be written";
-    fprintf(o->messages, "error: --json %s: %s\n", path, strerror(errno));
+    outcome->reason = report->unwritable;
+    fprintf(o->messages, "error: --%s %s: %s\n", options_entry(report->option)->name, path,
+            strerror(errno));
     return false;
   }
   outfile_abandon(&probe);
   return true;
+}
+
+bool outputs_probe(const struct options *o, struct outcome *outcome) {
+  return probe(&reports[0], o, outcome) && probe(&reports[1], o, outcome);
 }
 
 /* Of two targets, or a target and the file that the search goes on from. A checkpoint may go
@@ -59,11 +77,12 @@ const char *outputs_refusal(const struct loaded *l, const char *checkpoint) {
   const struct options *o = l->o;
   const struct target target[] = {
       {OPTION_JSON, o->value[OPTION_JSON].text, &outfile_json, o->value[OPTION_FORCE].given},
+      {OPTION_JUNIT, o->value[OPTION_JUNIT].text, &outfile_junit, o->value[OPTION_FORCE].given},
       {OPTION_TRAIL, o->value[OPTION_TRAIL].text, &outfile_trail, o->value[OPTION_FORCE].given},
       {OPTION_CHECKPOINT, checkpoint, &outfile_checkpoint, o->value[OPTION_FORCE].given}};
   char why[TARGET_SENTENCE];
-  bool refused = clashes(target, 3, o->value[OPTION_RESUME].text, why);
-  for (uint32_t i = 0; i < 3 && !refused; i++)
+  bool refused = clashes(target, 4, o->value[OPTION_RESUME].text, why);
+  for (uint32_t i = 0; i < 4 && !refused; i++)
     refused = target[i].path != NULL && target_refused(&target[i], l->arena, why);
   return refused ? arena_text(l->arena, why, strlen(why)) : NULL;
 }
@@ -71,16 +90,17 @@ const char *outputs_refusal(const struct loaded *l, const char *checkpoint) {
 /* Whether the trail may be written; if not, that is said. */
 static bool may_write_trail(const struct loaded *l, const struct rerun *rerun) {
   const struct options *o = l->o;
-  const struct target target = {o->value[OPTION_TRAIL].given ? OPTION_TRAIL : OPTIONS,
-                                rerun->trail_path, &outfile_trail,
-                                o->value[OPTION_FORCE].given};
-  const char *json = o->value[OPTION_JSON].text;
+  const bool is_given = o->value[OPTION_TRAIL].given && *rerun->suffix == '\0';
+  const struct target target = {is_given ? OPTION_TRAIL : OPTIONS, rerun->trail_path,
+                                &outfile_trail, o->value[OPTION_FORCE].given};
   char why[TARGET_SENTENCE];
   bool refused = target_refused(&target, l->arena, why);
-  if (!refused && json != NULL && source_same_file(json, rerun->trail_path)) {
-    snprintf(why, sizeof why, "%.400s is for the JSON: name another file with --trail",
-             rerun->trail_path);
-    refused = true;
+  for (uint32_t i = 0; i < sizeof reports / sizeof *reports && !refused; i++) {
+    const char *path = o->value[reports[i].option].text;
+    refused = path != NULL && source_same_file(path, rerun->trail_path);
+    if (refused)
+      snprintf(why, sizeof why, "%.400s is for the %s: name another file with --trail",
+               rerun->trail_path, i == 0 ? "JSON" : "JUnit report");
   }
   if (refused)
     fprintf(o->messages, "warning: the counterexample is not written: %s\n", why);
@@ -94,9 +114,8 @@ static bool is_kept(const char *path) {
 }
 
 /* A trail that cannot be written leaves the verdict as it is. */
-void outputs_write_trail(const struct plan *plan, struct rerun *rerun,
+void outputs_write_trail(const struct plan *plan, const struct loaded *l, struct rerun *rerun,
                          struct outcome *outcome) {
-  const struct loaded *l = plan->loaded;
   const struct options *o = l->o;
   struct trailfile trail = {
       .model = outcome->shape->name,
@@ -115,7 +134,7 @@ void outputs_write_trail(const struct plan *plan, struct rerun *rerun,
       .error = outcome->result->error};
   struct outfile out;
   rerun_choose(rerun, &trail);
-  if (!may_write_trail(l, rerun))
+  if (!may_write_trail(plan->loaded, rerun))
     return;
   bool fine = outfile_open(&out, rerun->trail_path);
   if (fine) {
@@ -130,29 +149,36 @@ void outputs_write_trail(const struct plan *plan, struct rerun *rerun,
 }
 
 /* True unless the file could not be written, which is then said. */
-bool outputs_write_json(const struct loaded *l, const struct outcome *outcome) {
+static bool write_report(const struct report *report, const struct loaded *l,
+                         const struct outcome *outcome) {
   const struct options *o = l->o;
-  const char *path = o->value[OPTION_JSON].text;
+  const char *path = o->value[report->option].text, *name = options_entry(report->option)->name;
   struct outfile out;
   if (path == NULL)
     return true;
   /* A model with mistakes may not have been read to its end: --force does not count then. */
-  const struct target target = {OPTION_JSON, path, &outfile_json,
+  const struct target target = {report->option, path, report->kind,
                                 o->value[OPTION_FORCE].given &&
                                     outcome->verdict != OUTCOME_REJECTED};
-  char why[TARGET_SENTENCE];
+  char why[TARGET_SENTENCE], option[16];
+  snprintf(option, sizeof option, "--%s", name);
   if (target_refused(&target, l->arena, why)) {
-    if (outcome->reason == NULL || strstr(outcome->reason, "--json") == NULL) /* not said yet */
+    if (outcome->reason == NULL || strstr(outcome->reason, option) == NULL) /* not said yet */
       fprintf(o->messages, "error: %s\n", why);
     return false;
   }
   bool fine = outfile_open(&out, path);
   if (fine) {
-    outcome_write_json(outcome, out.file);
+    report->write(outcome, out.file);
     /* Standard output is flushed and looked at by main(). */
     fine = out.file == stdout || outfile_commit(&out);
   }
   if (!fine)
-    fprintf(o->messages, "error: --json %s: %s\n", path, strerror(errno));
+    fprintf(o->messages, "error: %s %s: %s\n", option, path, strerror(errno));
   return fine;
+}
+
+bool outputs_write_reports(const struct loaded *l, const struct outcome *outcome) {
+  const bool fine = write_report(&reports[0], l, outcome);
+  return write_report(&reports[1], l, outcome) && fine;
 }

@@ -1,5 +1,4 @@
-/* outputs.h - the JSON and trail files of a verification: checked before it, written after it.
- */
+/* outputs.h - the JSON, JUnit and trail files of a verification. */
 #ifndef CAIRN_DRIVER_OUTPUT_OUTPUTS_H
 #define CAIRN_DRIVER_OUTPUT_OUTPUTS_H
 
@@ -8,13 +7,14 @@
 
 #include "report/outcome.h"
 
-/* False, after a message, if the JSON file could not be written. */
-bool outputs_probe_json(const struct options *, struct outcome *);
+/* False, after a message, if the JSON or JUnit file could not be written. */
+bool outputs_probe(const struct options *, struct outcome *);
 /* Once the model is parsed: why an output would overwrite another file, or NULL. */
 const char *outputs_refusal(const struct loaded *, const char *checkpoint);
-/* Sets outcome->trail_file, or warns. */
-void outputs_write_trail(const struct plan *, struct rerun *, struct outcome *);
-/* Writes the JSON if it was asked for. False after a message. */
-bool outputs_write_json(const struct loaded *, const struct outcome *);
+/* For a counterexample in this variant of the model. Sets outcome->trail_file, or warns. */
+void outputs_write_trail(const struct plan *, const struct loaded *, struct rerun *,
+                         struct outcome *);
+/* Writes the JSON and JUnit files that were asked for. False after a message. */
+bool outputs_write_reports(const struct loaded *, const struct outcome *);
 
 #endif

@@ -49,14 +49,14 @@ static void add_warning(const struct loaded *l, struct diag *diag, struct ts_pla
 }
 
 /* Of the values that an assignment cut the first one that was met stands for all. */
-static void add_truncations(const struct loaded *l, const struct outcome *outcome,
-                            struct diag *diag) {
+static void add_truncations(const struct loaded *l, const struct ts *ts,
+                            const struct outcome *outcome, struct diag *diag) {
   const struct ts_shape *shape = outcome->shape;
-  const struct ts_code *code = ts_code(l->ts);
+  const struct ts_code *code = ts_code(ts);
   if (outcome->result->truncated == NULL)
     return;
   if (code->initial_cuts != NULL)
-    code->initial_cuts(l->ts, outcome->result->truncated);
+    code->initial_cuts(ts, outcome->result->truncated);
   for (uint32_t i = 0; i < shape->n_truncations; i++) {
     const uint64_t cut = outcome->result->truncated[i];
     if (cut != 0)
@@ -79,10 +79,14 @@ static void add_endless(const struct loaded *l, const struct outcome *outcome,
                   "an atomic sequence may never end here, and lets no other process move");
 }
 
-static void add_untracked(const struct loaded *l, struct diag *diag) {
-  const struct ts_memory *memory = l->ts->memory;
-  if (!ts_memory_has_changed(l->ts))
+static void add_untracked(const struct variants *variants, struct diag *diag) {
+  const struct variant *changed = &variants->first;
+  while (changed != NULL && !ts_memory_has_changed(changed->loaded->ts))
+    changed = changed->next;
+  if (changed == NULL)
     return;
+  const struct loaded *l = variants->first.loaded;
+  const struct ts_memory *memory = changed->loaded->ts->memory;
   const char *name =
       memory->variable == NULL ? "" : arena_printf(l->arena, " ('%s')", memory->variable);
   const char *text =
@@ -97,14 +101,16 @@ static void add_untracked(const struct loaded *l, struct diag *diag) {
 }
 
 /* What the search noted at places of the model. */
-void print_warnings(const struct loaded *l, const struct outcome *outcome) {
+void print_warnings(const struct variants *variants, const struct loaded *searched,
+                    const struct outcome *outcome) {
+  const struct loaded *l = variants->first.loaded;
   jmp_buf spent;
   if (setjmp(spent) == 0) {
     arena_guard(l->arena, &spent);
     struct diag *diag = diag_open(l->arena);
-    add_truncations(l, outcome, diag);
+    add_truncations(l, searched->ts, outcome, diag);
     add_endless(l, outcome, diag);
-    add_untracked(l, diag);
+    add_untracked(variants, diag);
     if (l->how.unrevised && l->model != NULL && l->model->is_revised)
       diag_warning(diag, (struct span){0},
                    "the search was resumed under the rules of the version that began it, which "
@@ -123,8 +129,6 @@ static void print_verdict(const struct loaded *l, const struct outcome *outcome,
     outcome_print_answers(outcome, out);
   else
     outcome_print_verdict(outcome, out, loaded_color(l->o, out));
-  if (outcome->n_claims > 1)
-    outcome_print_claims(outcome, out, loaded_color(l->o, out));
 }
 
 /* The answer comes first, and where much is printed after it, or the user has waited for it,
@@ -132,9 +136,12 @@ static void print_verdict(const struct loaded *l, const struct outcome *outcome,
 void print_report(const struct loaded *l, const struct outcome *outcome,
                   const struct rerun *rerun, FILE *out) {
   const bool all = l->o->value[OPTION_STATS].given;
+  const bool quiet = l->o->value[OPTION_QUIET].given;
   bool much = all;
   print_verdict(l, outcome, out);
-  if (l->o->value[OPTION_QUIET].given || outcome->result == NULL)
+  if (quiet && outcome->n_claims > 1)
+    outcome_print_properties(outcome, out, loaded_color(l->o, out));
+  if (quiet || outcome->result == NULL)
     return;
   if (outcome->replayed != NULL) {
     print_counterexample(l, outcome, rerun, out);
@@ -146,7 +153,12 @@ void print_report(const struct loaded *l, const struct outcome *outcome,
   outcome_print_figures(outcome, all, out);
   outcome_print_checked(outcome, out);
   much |= outcome_print_unreached(outcome, out);
-  much |= outcome->result->figures.seconds >= CHECK_LONG;
+  much |= outcome->totals.search_seconds >= CHECK_LONG;
+  if (outcome->n_claims > 1) {
+    fputc('\n', out);
+    outcome_print_properties(outcome, out, loaded_color(l->o, out));
+    outcome_print_totals(outcome, out);
+  }
   if (much && outcome->n_answers == 0) {
     fputc('\n', out);
     outcome_print_verdict(outcome, out, loaded_color(l->o, out));

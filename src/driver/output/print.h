@@ -2,12 +2,14 @@
 #ifndef CAIRN_DRIVER_OUTPUT_PRINT_H
 #define CAIRN_DRIVER_OUTPUT_PRINT_H
 
+#include "driver/load/variants.h"
 #include "driver/output/rerun.h"
 
 #include "report/outcome.h"
 
-/* What the search noted at places in the model, as messages. */
-void print_warnings(const struct loaded *, const struct outcome *);
+/* What the search of one variant noted at places in the model, as messages. */
+void print_warnings(const struct variants *, const struct loaded *searched,
+                    const struct outcome *);
 /* The verdict, the counterexample and the statistics. */
 void print_report(const struct loaded *, const struct outcome *, const struct rerun *, FILE *);
 

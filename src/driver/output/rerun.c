@@ -6,24 +6,35 @@
 #include "driver/output/rerun.h"
 #include "options/shell_quote.h"
 
+#include "base/staged.h"
 #include "report/trailfile.h"
 
+#include <ctype.h>
 #include <limits.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #define AGAIN_MOST 1000u /* names that are tried */
+#define NAME_MOST  64u   /* bytes of a property's name in that of a file */
+
+/* The length of a path without the extension of its file. */
+static int stem_length(const char *path) {
+  const char *slash = strrchr(path, '/');
+  const char *base = slash == NULL ? path : slash + 1;
+  const char *dot = strrchr(base, '.');
+  return dot == NULL || dot == base ? (int)strlen(path) : (int)(dot - path);
+}
 
 /* "dir/bakery.3.dve" -> "bakery.3.trail", and from number 2 on "bakery.3-2.trail". */
 static const char *name_of(const struct rerun *r, uint32_t number) {
   const char *path = strcmp(r->loaded->path, "-") == 0 ? "model" : r->loaded->path;
   const char *slash = strrchr(path, '/');
   const char *base = slash == NULL ? path : slash + 1;
-  const char *dot = strrchr(base, '.');
-  int length = dot == NULL || dot == base ? (int)strlen(base) : (int)(dot - base);
-  return number < 2 ? arena_printf(r->loaded->arena, "%.*s.trail", length, base)
-                    : arena_printf(r->loaded->arena, "%.*s-%u.trail", length, base, number);
+  const int length = stem_length(base);
+  return number < 2 ? arena_printf(r->loaded->arena, "%.*s%s.trail", length, base, r->suffix)
+                    : arena_printf(r->loaded->arena, "%.*s%s-%u.trail", length, base, r->suffix,
+                                   number);
 }
 
 /* Where the model is to come from once more: " < FILE" if standard input is a file. */
@@ -49,7 +60,7 @@ static const char *command_of(const struct rerun *r) {
   const char *model = r->loaded->path, *trail = r->trail_path;
   bool dashes = (model[0] == '-' && model[1] != '\0') || trail[0] == '-';
   return arena_printf(arena, "%s trail %s%s%s %s%s", quoted_word(arena, r->loaded->o->program),
-                      r->loaded->how.allow_c ? "--allow-r " : "", dashes ? "-- " : "",
+                      r->loaded->how.allow_c ? "--allow-c " : "", dashes ? "-- " : "",
                       quoted_word(arena, model), quoted_word(arena, trail), input_again(r));
 }
 
@@ -79,7 +90,6 @@ void rerun_print_resume(const struct rerun *r, const struct checkpoint *p,
                        (limit == SEARCH_TIME && !r->loaded->o->value[OPTION_QUIET].given);
   if (!stopped || p->typed == NULL)
     return;
-  fflush(stdout);
   if (command == NULL)
     fputs("warning: the search stopped before a checkpoint was written\n",
           r->loaded->o->messages);
@@ -91,6 +101,7 @@ void rerun_print_resume(const struct rerun *r, const struct checkpoint *p,
 void rerun_prepare(struct rerun *r, const struct loaded *l, const struct checkpoint *p) {
   const struct options *o = l->o;
   r->loaded = l;
+  r->suffix = "";
   if (p->write != NULL)
     r->from_write = resume_command(r, p->typed, p->write);
   if (p->resume != NULL)
@@ -109,6 +120,31 @@ void rerun_prepare(struct rerun *r, const struct loaded *l, const struct checkpo
   r->trail_option = option;
   r->trail_command = command_of(r);
   r->model_is_gone = strcmp(r->loaded->path, "-") == 0 && *input_again(r) == '\0';
+}
+
+bool rerun_name(struct rerun *r, const char *property, uint32_t number) {
+  static const char word[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_";
+  struct arena *arena = r->loaded->arena;
+  const struct option_value *given = &r->loaded->o->value[OPTION_TRAIL];
+  const size_t length = property == NULL ? 0 : strspn(property, word);
+  struct stat info;
+  if (given->given && lstat(given->text, &info) == 0 &&
+      (stat(given->text, &info) != 0 || !S_ISREG(info.st_mode) ||
+       staged_descriptor(given->text) >= 0))
+    return false;
+  if (property == NULL)
+    r->suffix = ".safety";
+  else if (property[length] == '\0' && length <= NAME_MOST &&
+           !isdigit((unsigned char)*property) && strcmp(property, "safety") != 0)
+    r->suffix = arena_printf(arena, ".%s", property);
+  else
+    r->suffix = arena_printf(arena, ".property-%u", number);
+  const int stem = given->given ? stem_length(given->text) : 0;
+  r->trail_path = given->given ? arena_printf(arena, "%.*s%s%s", stem, given->text, r->suffix,
+                                              given->text + stem)
+                               : name_of(r, 1);
+  r->trail_command = command_of(r);
+  return true;
 }
 
 void rerun_choose(struct rerun *r, const struct trailfile *trail) {

@@ -10,6 +10,7 @@
 struct rerun {
   const struct loaded *loaded;
   const char *trail_path, *trail_command;
+  const char *suffix;              /* that the property adds to the name of the trail file */
   const char *const *trail_option; /* "NAME=VALUE": those that change the model */
   uint32_t n_trail_options;
   const char *from_write, *from_resume; /* the commands that resume from these files, or NULL */
@@ -17,6 +18,10 @@ struct rerun {
 };
 
 void rerun_prepare(struct rerun *, const struct loaded *, const struct checkpoint *);
+/* For a violation after the first: adds the name of the property (NULL: safety) to that of the
+ * trail file, or its number if the name does not suit a file. False if --trail names a device
+ * or a pipe, which takes only the first trail. */
+bool rerun_name(struct rerun *, const char *property, uint32_t number);
 /* Picks another file name if the default one holds the trail of another model. */
 void rerun_choose(struct rerun *, const struct trailfile *);
 void rerun_print_trail(const struct rerun *, FILE *);

@@ -265,6 +265,7 @@ const char *dve_lower_claim(struct dve_lower *l, struct ir_process *process,
   struct claim claim = {.kind = CLAIM_FORMULA,
                         .name = process->name,
                         .what = arena_printf(l->arena, "property %s", process->name),
+                        .place = ir_place(declared->name),
                         .first_atom = p.first};
   p.why = dve_condition_of(l, process, declared, &p.condition);
   if (p.why == NULL && (process->n_variables > 0 || declared->assertions.n > 0))

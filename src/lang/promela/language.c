@@ -59,6 +59,7 @@ static struct ir_expr *read_expr(struct ir_model *model, struct diag *diag,
   lower_reveal(l, value);
   lower_resolve(l);
   model->uses_last |= l->model->uses_last;
+  model->last_use = l->model->last_use;
   return diag_errors(diag) > errors ? NULL : value;
 }
 

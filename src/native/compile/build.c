@@ -264,16 +264,21 @@ struct build *build_open(struct ts *ts, struct text *source,
   return NULL;
 }
 
+void build_cancel(struct build *build) {
+  if (!build->has_thread)
+    return;
+  pthread_mutex_lock(&build->mutex);
+  build->cancel = true;
+  pthread_cond_signal(&build->wake);
+  pthread_mutex_unlock(&build->mutex);
+  pthread_join(build->thread, NULL);
+  build->has_thread = false;
+}
+
 void build_close(struct build *build) {
   if (build == NULL)
     return;
-  if (build->has_thread) {
-    pthread_mutex_lock(&build->mutex);
-    build->cancel = true;
-    pthread_cond_signal(&build->wake);
-    pthread_mutex_unlock(&build->mutex);
-    pthread_join(build->thread, NULL);
-  }
+  build_cancel(build);
   atomic_store_explicit(&build->ts->code, NULL, memory_order_release);
   instant_free(&build->tcc, build->budget);
   load_free(&build->cc, build->budget);

@@ -13,6 +13,8 @@ struct build;
  * *why. */
 struct build *build_open(struct ts *, struct text *source, const struct native_options *,
                          const struct ts_code *backward, struct budget *, struct reason *why);
+/* Ends a compilation that is waiting or under way. The code stays as it is. */
+void build_cancel(struct build *);
 /* Ends a compilation that is under way, and unmaps the code. */
 void build_close(struct build *);
 

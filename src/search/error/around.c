@@ -75,7 +75,8 @@ static bool add_rows(struct around *a, uint32_t length) {
         return false;
       a->arc = more;
     }
-    const bool marked = (ts_code(s->ts)->marks(s->ts, a->row, length, event) & 1) != 0;
+    const bool marked =
+        s->shape->n_marks > 0 && (ts_code(s->ts)->marks(s->ts, a->row, length, event) & 1) != 0;
     a->arc[a->n_arcs++] =
         (struct around_arc){(uint32_t)rows->ref[i] | (marked ? AROUND_MARKED : 0), event};
   }

@@ -1,4 +1,4 @@
-/* shorten.c - a lasso made shorter, by a bounded effort.
+/* shorten.c - a counterexample made shorter, by a bounded effort.
  *
  * A depth-first search finds long ways, and the first cycle that it comes to is seldom the
  * nearest. So the product is visited again (around.h): breadth-first from the initial state,
@@ -9,6 +9,9 @@
  *
  * The more of the product is known the shorter lassos it has, and the shorter they are the less
  * of it has to be known: so what is known is looked at again and again while it grows.
+ *
+ * A path without a cycle is replaced by the shortest one to the same error among the states
+ * around it. Then the steps that the error does not need are removed (slice.c).
  */
 #include "search/error/nearest.h"
 #include "search/error/walk.h"
@@ -24,7 +27,11 @@ enum {
   FEW = 25000,     /* stored states, or more, count as that many */
   MORE = 3,        /* times as many new ones */
   FIRST = 500,     /* states that are fired before a first look; the next one is after */
-  GROWS = 8        /* times as many */
+  GROWS = 8,       /* times as many */
+  ROUNDS = 4,      /* of shortening a path, at most; one more follows if it has lost */
+  GAIN = 8,        /* one of so many events */
+  PART = 16,       /* a round looks at that part of the stored states, or at FEW */
+  ENDS = 4096      /* states with the error that are compared */
 };
 
 struct shorten {
@@ -124,29 +131,101 @@ static bool look_around(struct shorten *d, walk_step *add, bool *all) {
   return shorter;
 }
 
+static void shorten_lasso(struct shorten *d) {
+  const size_t states = (d->trail->n_cycle + UINT64_C(1)) * sizeof *d->state;
+  bool all;
+  d->state = budget_alloc(d->search->budget, BUDGET_OTHER, states);
+  if (d->state != NULL && !look_around(d, add_initial, &all) && !all)
+    (void)look_around(d, add_state, &all);
+  budget_free(d->search->budget, BUDGET_OTHER, d->state, states);
+}
+
+/* ---- paths ------------------------------------------------------------------------------ */
+
+/* True if the error occurs in a known state; *last is then the event that fails, if any. */
+static bool has_error(struct shorten *d, uint64_t state, struct ts_event *last) {
+  struct around *a = &d->around;
+  struct ts_batch *batch = &a->rows.batch;
+  const struct ts *ts = d->search->ts;
+  const uint32_t length = a->kind->get(a->work, state, a->row);
+  struct ts_event cursor = {0, 0};
+  if (!d->search->result->error.in_last_event)
+    return worker_is_error_state(a->worker, a->row, length);
+  for (int32_t left = 1; left == 1;) {
+    batch->n = 0;
+    left = ts_code(ts)->successors(ts, a->row, length, &cursor, NULL, batch);
+    for (uint32_t i = 0; left != 2 && i < batch->n; i++)
+      if (worker_is_error_edge(a->worker, &batch->edge[i])) {
+        *last = batch->edge[i].event;
+        return true;
+      }
+  }
+  return false;
+}
+
+/* The last event may have no successor. */
+static bool add_path_state(void *context, uint32_t n, const struct ts_edge *edge,
+                           const uint8_t *state, uint32_t length) {
+  return (edge == NULL || edge->kind != TS_MODEL_ERROR) &&
+         add_state(context, n, edge, state, length);
+}
+
+static void look_for_path(struct shorten *d) {
+  struct around *a = &d->around;
+  struct search_trail *trail = d->trail;
+  const uint32_t failing = d->search->result->error.in_last_event;
+  const uint64_t part = d->search->worker->figures.stored / PART;
+  struct nearest_lasso path = {.event = d->event, .most = trail->n_events - failing};
+  struct ts_event last = {0, 0};
+  uint32_t n = 0, which;
+  if (around_open(a, d->search->worker) && replay(d, add_path_state) && !a->stopped) {
+    const uint64_t fired = a->n + (part > FEW ? part : FEW);
+    around_explore(a, fired < FIRED ? fired : FIRED, MORE * fired, trail->n_events);
+    for (uint64_t i = 0; i < a->n && n < ENDS; i++)
+      if (has_error(d, i, &last))
+        d->state[n++] = (uint32_t)i;
+  }
+  if (n > 0 && nearest_stem(a, d->state, n, &path, &which) &&
+      has_error(d, d->state[which], &last)) {
+    path.event[path.n] = last;
+    trail->n_events = path.n + failing;
+    memcpy(trail->event, path.event, trail->n_events * sizeof *path.event);
+  }
+  around_close(a);
+}
+
+static void shorten_path(struct shorten *d) {
+  const size_t states = ENDS * sizeof *d->state;
+  d->state = budget_alloc(d->search->budget, BUDGET_OTHER, states);
+  for (uint32_t i = 0; d->state != NULL && i < ROUNDS && d->trail->n_events > 1; i++) {
+    const uint32_t before = d->trail->n_events;
+    look_for_path(d);
+    search_slice_trail(d->search);
+    if (before - d->trail->n_events <= before / GAIN)
+      break;
+  }
+  budget_free(d->search->budget, BUDGET_OTHER, d->state, states);
+}
+
 static bool asks_to_stop(void *context) {
   (void)context;
   return true;
 }
 
-void search_shorten_lasso(struct search *s) {
+void search_shorten_trail(struct search *s) {
   struct search_trail *trail = &s->result->error.trail;
   /* What is not matched depends on where a state was entered first, and may not be met anew. */
-  if (s->options->as_found || trail->n_cycle == 0 || s->ts->remembers != NULL ||
+  if (s->options->as_found || trail->n_events == 0 || s->ts->remembers != NULL ||
       ts_memory_has_changed(s->ts))
     return;
   struct shorten d = {.search = s,
                       .trail = trail,
                       .plain = s->shape->n_marks == 1 && s->options->fairness == SEARCH_UNFAIR};
-  const size_t events = trail->n_events * sizeof *d.event,
-               states = (trail->n_cycle + UINT64_C(1)) * sizeof *d.state;
+  const size_t events = trail->n_events * sizeof *d.event;
   const struct guard_stop outer = guard_stop_by((struct guard_stop){asks_to_stop, NULL});
-  bool all;
   d.event = budget_alloc(s->budget, BUDGET_OTHER, events);
-  d.state = budget_alloc(s->budget, BUDGET_OTHER, states);
-  if (d.event != NULL && d.state != NULL && !look_around(&d, add_initial, &all) && !all)
-    (void)look_around(&d, add_state, &all);
+  if (d.event != NULL)
+    (trail->n_cycle > 0 ? shorten_lasso : shorten_path)(&d);
   budget_free(s->budget, BUDGET_OTHER, d.event, events);
-  budget_free(s->budget, BUDGET_OTHER, d.state, states);
   guard_stop_by(outer);
 }

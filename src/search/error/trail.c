@@ -102,8 +102,13 @@ void search_keep_trail(struct search *s) {
     s->kept_trail = error->trail.event;
 }
 
-/* Whether a state is the error noted, all but errors of an event. */
-static bool state_is_error(struct worker *w, const uint8_t *row, uint32_t length) {
+bool worker_is_error_edge(const struct worker *w, const struct ts_edge *edge) {
+  const struct search_error *error = &w->search->result->error;
+  return edge->kind != TS_FINE && edge->fault == error->index &&
+         search_fault_error(w->search->shape, edge) == error->kind;
+}
+
+bool worker_is_error_state(struct worker *w, const uint8_t *row, uint32_t length) {
   const struct ts *ts = w->search->ts;
   const struct search_error *error = &w->search->result->error;
   const struct ts_code *code = ts_code(ts);
@@ -138,11 +143,9 @@ static bool confirm_step(void *context, uint32_t n, const struct ts_edge *edge,
     return true;
   if (!error->in_last_event)
     confirmation->holds = (edge == NULL || edge->kind != TS_MODEL_ERROR) &&
-                          state_is_error(confirmation->worker, state, length);
+                          worker_is_error_state(confirmation->worker, state, length);
   else if (edge != NULL)
-    confirmation->holds =
-        edge->kind != TS_FINE && edge->fault == error->index &&
-        search_fault_error(confirmation->worker->search->shape, edge) == error->kind;
+    confirmation->holds = worker_is_error_edge(confirmation->worker, edge);
   return true;
 }
 

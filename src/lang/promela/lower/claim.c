@@ -327,6 +327,7 @@ static const char *make_never(struct promela_lower *l, struct lower_frame *frame
       (struct claim){.kind = CLAIM_NEVER,
                      .name = frame->proctype->name,
                      .what = arena_printf(l->arena, "never claim %s", frame->proctype->name),
+                     .place = ir_place(frame->proctype->span),
                      .first_atom = c.first};
   if (!flow_make(&frame->flow))
     return "";

@@ -174,6 +174,7 @@ bool lower_formula(struct promela_lower *l, const struct promela_formula *formul
   *claim = (struct claim){.name = formula->name,
                           .alias = formula->alias,
                           .what = arena_printf(l->arena, "ltl %s", formula->name),
+                          .place = ir_place(formula->span),
                           .first_atom = reading.first,
                           .n_atoms = l->ir.atoms.n - reading.first};
   *why = "more than 64 different conditions";

@@ -150,6 +150,9 @@ static void lower_facts(struct promela_lower *l, const struct language_options *
   ir->end_needs_empty = o->end_needs_empty;
   ir->uses_priority = l->model->uses_priority;
   ir->uses_last = l->model->uses_last;
+  ir->priority_use = l->model->priority_use;
+  ir->last_use = l->model->last_use;
+  ir->status_use = l->model->status_use;
   if (l->model->uses_c_code)
     ir->embedded = ARENA_NEW(l->arena, struct ir_embedded);
 }

@@ -492,6 +492,7 @@ struct promela_model {
   /* What the model uses that needs more than the plain search. */
   bool uses_enabled, uses_pc_value, uses_last, uses_np, uses_priority, uses_c_code,
       uses_provided, uses_unless;
+  struct span priority_use, last_use, status_use; /* as in struct ir_model */
 };
 
 #endif

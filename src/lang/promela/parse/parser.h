@@ -308,6 +308,12 @@ struct promela_sequence *promela_parse_block(struct promela_parser *, const char
 bool promela_parse_simple(struct promela_parser *, struct promela_stmt *);
 bool promela_parse_message(struct promela_parser *, struct promela_stmt *);
 struct promela_stmt *promela_new_stmt(struct promela_parser *, enum promela_stmt_kind);
+/* The next token uses a feature that rules out reductions: *first is where that happens first.
+ */
+static inline void promela_note_use(const struct promela_parser *p, struct span *first) {
+  if (first->source == NULL)
+    *first = p->token.place.span;
+}
 /* Ends a statement: its text and span. */
 void promela_end_stmt(struct promela_parser *, struct promela_stmt *);
 /* for and select, with the word next; what they are called with is new. */

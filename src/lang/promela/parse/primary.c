@@ -75,6 +75,7 @@ static struct promela_expr *parse_function(struct promela_parser *p,
 
 struct promela_expr *promela_parse_priority(struct promela_parser *p) {
   p->model->uses_priority = true;
+  promela_note_use(p, &p->model->priority_use);
   if (!promela_at(p, PROMELA_T_NUMBER)) {
     promela_unexpected(p, "a number after 'priority'");
     return NULL;
@@ -201,6 +202,9 @@ static struct promela_expr *parse_predefined(struct promela_parser *p) {
     }
     /* A claim asks as process 0, of priority 1. */
     const bool is_known = is_own && in_claim(p);
+    if (names[i].kind == PROMELA_LAST || names[i].kind == PROMELA_PRIORITY)
+      promela_note_use(p, names[i].kind == PROMELA_LAST ? &p->model->last_use
+                                                        : &p->model->priority_use);
     promela_advance(p);
     struct promela_expr *e =
         promela_new_expr(p, is_known ? PROMELA_CONST : names[i].kind, begin);
@@ -445,12 +449,15 @@ struct promela_expr *promela_parse_primary(struct promela_parser *p) {
     return parse_function(p, PROMELA_NFULL, true);
   case PROMELA_T_ENABLED:
     p->model->uses_enabled = true;
+    promela_note_use(p, &p->model->status_use);
     return parse_function(p, PROMELA_ENABLED, false);
   case PROMELA_T_PC_VALUE:
     p->model->uses_pc_value = true;
+    promela_note_use(p, &p->model->status_use);
     return parse_function(p, PROMELA_PC_VALUE, false);
   case PROMELA_T_GET_PRIORITY:
     p->model->uses_priority = true;
+    promela_note_use(p, &p->model->priority_use);
     return parse_function(p, PROMELA_GET_PRIORITY, false);
   case PROMELA_T_TIMEOUT:
     return parse_word(p, PROMELA_TIMEOUT, 0);

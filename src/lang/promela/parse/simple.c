@@ -113,6 +113,7 @@ static bool parse_printm(struct promela_parser *p, struct promela_stmt *stmt) {
 static bool parse_set_priority(struct promela_parser *p, struct promela_stmt *stmt) {
   stmt->kind = PROMELA_SET_PRIORITY;
   p->model->uses_priority = true;
+  promela_note_use(p, &p->model->priority_use);
   promela_advance(p);
   if (!promela_expect(p, PROMELA_T_OPEN, "after 'set_priority'"))
     return false;

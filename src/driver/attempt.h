@@ -1,0 +1,49 @@
+/* attempt.h - one search for one task, and what came of it. */
+#ifndef CAIRN_DRIVER_ATTEMPT_H
+#define CAIRN_DRIVER_ATTEMPT_H
+
+#include "driver/load/variants.h"
+#include "driver/output/rerun.h"
+#include "driver/plan.h"
+#include "driver/system.h"
+
+#include "net/survey.h"
+#include "report/outcome.h"
+#include "report/plan.h"
+
+struct attempt {
+  /* Filled in by the caller, as are the names in the outcome. */
+  struct plan *plan;
+  const struct plan_task *task;
+  enum plan_stage stage;
+  struct variant *variant; /* that is searched */
+  struct search_options search;
+  /* From attempt_open() on. */
+  struct system system;
+  struct search_result result;
+  struct outcome outcome;
+  bool is_searched; /* the result has to be freed */
+  /* Of a violation. */
+  struct variant *unreduced; /* in which the counterexample is shown; NULL: `variant` */
+  struct rerun rerun;
+  /* What the search and the outcome point to. */
+  struct net_survey net;
+  struct outcome_marking marking;
+  uint32_t n_merged, n_cleared;
+};
+
+/* Opens the system and completes the options of the search. False on failure: *refusal is the
+ * reason then, or NULL if memory ran out. */
+bool attempt_open(struct attempt *, const char **refusal);
+/* A search that the caller may abandon makes no estimates if memory runs out. False: the model
+ * has to be compiled in another way, and the result says nothing. */
+bool attempt_search(struct attempt *, bool is_tentative);
+/* Makes the outcome from the result. */
+void attempt_judge(struct attempt *);
+/* The model in which the counterexample is shown. */
+struct loaded *attempt_shown(const struct attempt *);
+/* True if the outcome is a violation that can be shown. */
+bool attempt_has_trail(const struct attempt *);
+void attempt_close(struct attempt *, struct variants *);
+
+#endif

@@ -1,0 +1,382 @@
+/* job.c - makes one search for a task, and keeps what it found. See job.h.
+ *
+ * A search starts again if its model has to be compiled in another way: with more process
+ * slots, with a pilot's observations, or without statement merging.
+ */
+#include "driver/job.h"
+
+#include "driver/judge.h"
+#include "driver/output/outputs.h"
+#include "driver/replay.h"
+
+#include "base/clock.h"
+
+/* A search that begins after the deadline still gets this long, to write its checkpoint. */
+static const double LEAST_SECONDS = 0.001;
+
+void job_open(struct job *job) {
+  struct plan *plan = job->plan;
+  struct loaded *l = plan->loaded;
+  variants_open(&job->variants, l);
+  job->places = job->variants.first.key.places;
+  job->task = ARENA_ARRAY(l->arena, plan->n_tasks, struct job_task);
+  plan->methods.pilot.wraps = !loaded_is_compiled(l);
+  for (uint32_t i = 0; i < plan->n_tasks && plan->is_automatic; i++) {
+    struct job_task *task = &job->task[i];
+    task->reductions = stages_reductions(plan, &plan->task[i]);
+    task->will_cover = task->reductions.kind == NULL &&
+                       plan_covers(plan_claim(plan, &plan->task[i], l), &plan->search);
+  }
+}
+
+static void drop(struct job *job, struct attempt *a) {
+  if (a == NULL)
+    return;
+  attempt_close(a, &job->variants);
+  budget_free(job->plan->loaded->budget, BUDGET_OTHER, a, sizeof *a);
+}
+
+void job_drop_inner(struct job *job) {
+  drop(job, job->inner);
+  job->inner = NULL;
+}
+
+void job_close(struct job *job) {
+  job_drop_inner(job);
+  drop(job, job->outer);
+  for (uint32_t i = 0; job->task != NULL && i < job->plan->n_tasks; i++)
+    drop(job, job->task[i].attempt);
+  variants_close(&job->variants);
+}
+
+bool job_refuse(struct job *job, const char *why) {
+  progress_end(&job->progress);
+  fprintf(job->plan->o->messages, "error: %s\n", why);
+  job->blank.reason = why;
+  job->blank.verdict = OUTCOME_REJECTED;
+  return false;
+}
+
+/* ---- what is left to do ----------------------------------------------------------------- */
+
+/* The implied safety search cannot change a violation or a doubt, and adds nothing to a search
+ * that meets every safety error. It runs in spite of these if the user asked for more. */
+static bool is_spared(const struct job *job, uint32_t implied) {
+  const struct plan *plan = job->plan;
+  if (plan->n_invariants > 0 || plan->loaded->checked != 0)
+    return false;
+  for (uint32_t i = 0; i < implied; i++) {
+    const struct job_task *task = &job->task[i];
+    const struct attempt *a = task->attempt;
+    if (task->is_done ? a->result.limit != SEARCH_NO_LIMIT || !a->outcome.is_partial ||
+                            (a->outcome.verdict == OUTCOME_VIOLATED && !a->search.keep_going)
+                      : task->will_cover)
+      return true;
+  }
+  return false;
+}
+
+bool job_is_open(const struct job *job, uint32_t task) {
+  return !job->task[task].is_done &&
+         !(job->plan->task[task].is_implied && is_spared(job, task));
+}
+
+uint32_t job_count_open(const struct job *job) {
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < job->plan->n_tasks; i++)
+    n += job_is_open(job, i);
+  return n;
+}
+
+bool job_reduces(const struct job *job, uint32_t task) {
+  const struct stages_reductions *r = &job->task[task].reductions;
+  return !job->is_unreduced && (r->of_model != 0 || r->kind != NULL);
+}
+
+/* ---- before a search -------------------------------------------------------------------- */
+
+/* Tasks with the same reductions of the model share a variant, even if only some need the
+ * facts for partial order reduction. */
+static struct variant_key key_of(const struct job *job, uint32_t task, enum plan_stage stage) {
+  struct variant_key key = job->variants.first.key;
+  const unsigned of_model = job->task[task].reductions.of_model;
+  key.places = job->places;
+  if (stage != PLAN_FIRST && job_reduces(job, task)) {
+    key.reductions |= of_model;
+    for (uint32_t i = 0; i < job->plan->n_tasks; i++)
+      key.control |=
+          job->task[i].reductions.of_model == of_model && job->task[i].reductions.kind != NULL;
+  }
+  if (job->is_unmerged)
+    key.reductions &= ~(uint32_t)IR_MERGE;
+  return key;
+}
+
+/* Only the outer search is shown. */
+static bool show_progress(void *context, const struct search_figures *figures) {
+  struct job *job = context;
+  if (job->inner == NULL) {
+    job->shown = *figures;
+    progress_show(&job->progress, figures);
+  }
+  if (job->host.progress != NULL && !job->host_stops)
+    job->host_stops = !job->host.progress(job->host.context, &job->shown);
+  return !job->host_stops && !clock_stop_requested();
+}
+
+static void choose_methods(struct job *job, const struct job_request *request,
+                           struct attempt *a) {
+  struct plan *plan = job->plan;
+  const struct job_task *task = &job->task[request->task];
+  struct search_options *search = &a->search;
+  plan_begin(plan, a->task);
+  *search = plan->search;
+  search->store.move_after = plan->o->value[OPTION_MOVE_AFTER].number;
+  search->seed = plan->o->value[OPTION_SEED].number;
+  search->progress = show_progress;
+  search->context = job;
+  search->pause = request->pause;
+  if (a->stage != PLAN_FIRST && job_reduces(job, request->task)) {
+    const struct loaded *l = a->variant->loaded;
+    search->reduce.automatic = true;
+    search->reduce.kind = l->ts->shape->control == NULL ? NULL : task->reductions.kind;
+    search->shortens = search->reduce.kind != NULL;
+    a->outcome.reduce = "auto";
+  }
+  if (a->stage == PLAN_PROBE)
+    stages_make_probe(search, task->effort.probes);
+}
+
+/* A failure during a pause is of no consequence: the task has its main search to come. */
+static struct attempt *fail(struct job *job, uint32_t task, int status, const char *why) {
+  if (job->outer != NULL)
+    return NULL;
+  why = arena_printf(job->plan->loaded->arena, "%s", why);
+  if (status == 3)
+    job->task[task].failure = why;
+  else
+    job_refuse(job, why);
+  return NULL;
+}
+
+struct attempt *job_begin(struct job *job, const struct job_request *request,
+                          const struct variant_key *key) {
+  struct variant *variant =
+      variants_take(&job->variants, *key, job->plan->methods.pilot.observed);
+  if (variant == NULL)
+    return fail(job, request->task, job->variants.status, job->variants.why);
+  struct attempt *a = budget_alloc(variant->loaded->budget, BUDGET_OTHER, sizeof *a);
+  const char *refusal = NULL;
+  if (a == NULL) {
+    variants_release(&job->variants, variant);
+    return fail(job, request->task, 3, LOADED_SPENT);
+  }
+  *a = (struct attempt){.plan = job->plan,
+                        .task = &job->plan->task[request->task],
+                        .stage = request->stage,
+                        .variant = variant,
+                        .outcome = job->blank};
+  choose_methods(job, request, a);
+  if (attempt_open(a, &refusal))
+    return a;
+  fail(job, request->task, refusal == NULL ? 3 : 2, refusal == NULL ? LOADED_SPENT : refusal);
+  drop(job, a);
+  return NULL;
+}
+
+/* The system's compiler need not work on the model as it was loaded if no main search is left
+ * for it. */
+static void retire_first(struct job *job) {
+  const struct variant_key first = job->variants.first.key;
+  for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
+    const struct variant_key key = key_of(job, i, PLAN_MAIN);
+    if (job_is_open(job, i) && key.reductions == first.reductions &&
+        key.control == first.control && key.places == first.places &&
+        job->plan->methods.pilot.observed == NULL)
+      return;
+  }
+  if (loaded_is_compiled(job->plan->loaded))
+    variants_retire(&job->variants, &job->variants.first);
+}
+
+/* Sets the time limit, and for an outer search the checkpoints. False after a refusal. */
+static bool set_limits(struct job *job, const struct job_request *request, struct attempt *a) {
+  struct search_options *search = &a->search;
+  const double left = request->seconds > 0 ? request->seconds : job->deadline - clock_now();
+  if (job->deadline > 0)
+    search->limit.seconds = left > LEAST_SECONDS ? left : LEAST_SECONDS;
+  if (job->outer != NULL) {
+    search->checkpoint = (struct search_checkpoint_options){0};
+    return true;
+  }
+  job->progress.limit = &search->limit;
+  job->checkpoint->note[0] = a->net.model == NULL ? NULL : &a->net.most;
+  job->checkpoint->note[1] = a->net.model == NULL ? NULL : &a->net.most_in_place;
+  const char *why = checkpoint_begin(job->checkpoint, a->system.ts->shape, &search->checkpoint);
+  return why == NULL || job_refuse(job, why);
+}
+
+/* ---- after it -----------------------------------------------------------------------------
+ */
+
+/* An earlier violation with the same error of the system, or NULL. */
+static const struct attempt *same_violation(const struct job *job, const struct attempt *a) {
+  const struct search_error *error = &a->result.error;
+  for (uint32_t i = 0; i < job->plan->n_tasks && judge_is_of_system(a->outcome.system, error);
+       i++) {
+    const struct attempt *b = job->task[i].is_done ? job->task[i].attempt : NULL;
+    if (b != NULL && attempt_has_trail(b) && b->result.error.kind == error->kind &&
+        b->result.error.index == error->index &&
+        b->result.error.in_last_event == error->in_last_event)
+      return b;
+  }
+  return NULL;
+}
+
+/* Replays the counterexample and writes its trail. False if there was no memory for that. */
+static bool publish(struct job *job, struct attempt *a) {
+  const struct plan *plan = job->plan;
+  const bool writes = job->writes_trail || plan->o->value[OPTION_TRAIL].given;
+  const struct attempt *same = same_violation(job, a);
+  if (same != NULL)
+    a->outcome.trail_file = same->outcome.trail_file;
+  if (same != NULL || (job->violation != NULL && !writes))
+    return true;
+  if (!replay_unreduced(a, &job->variants))
+    return false;
+  a->rerun = *job->rerun;
+  const struct claim *claim = a->outcome.shape->product_of;
+  if (job->violation != NULL && !rerun_name(&a->rerun, claim == NULL ? NULL : claim->name,
+                                            (uint32_t)(a->task - plan->task) + 1))
+    return true;
+  if (writes && attempt_has_trail(a))
+    outputs_write_trail(plan, attempt_shown(a), &a->rerun, &a->outcome);
+  return true;
+}
+
+void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
+  struct job_task *task = &job->task[a->task - job->plan->task];
+  struct attempt **running = job->inner == a ? &job->inner : &job->outer;
+  *running = a;
+  is_decisive &= !task->is_done;
+  if (is_decisive)
+    attempt_judge(a);
+  if (is_decisive && attempt_has_trail(a) && !publish(job, a)) {
+    is_decisive = running == &job->outer; /* else the main search will find it again */
+    a->result.error.kind = is_decisive ? a->result.error.kind : SEARCH_NO_ERROR;
+    a->result.work = 0;
+    if (is_decisive)
+      fputs("warning: too little memory is left to show the counterexample\n",
+            job->plan->o->messages);
+  }
+  *running = NULL;
+  const bool is_further =
+      a->stage != PLAN_PROBE && a->result.error.kind == SEARCH_NO_ERROR && a->result.work > 0 &&
+      (task->attempt == NULL || a->result.work > task->attempt->result.work);
+  if (!is_decisive && (task->is_done || !is_further)) {
+    drop(job, a);
+    return;
+  }
+  drop(job, task->attempt);
+  task->attempt = a;
+  task->is_done = is_decisive;
+  task->rank = job->n_done;
+  job->n_done += is_decisive;
+  if (is_decisive && job->violation == NULL && a->outcome.verdict == OUTCOME_VIOLATED)
+    job->violation = a;
+  if (!is_decisive || (job->violation != NULL && job->violation != a))
+    search_result_trim(&a->result);
+}
+
+void job_announce(struct job *job) {
+  FILE *out = job->plan->o->messages;
+  const uint32_t left = job_count_open(job);
+  for (uint32_t i = 0; i < job->plan->n_tasks && left > 0; i++) {
+    struct job_task *task = &job->task[i];
+    if (!task->is_done || task->is_announced ||
+        task->attempt->outcome.verdict != OUTCOME_VIOLATED)
+      continue;
+    task->is_announced = true;
+    progress_end(&job->progress);
+    fputs("note: ", out);
+    outcome_print_verdict(&task->attempt->outcome, out, false);
+    fputs("note: ", out);
+    if (task->attempt->outcome.trail_file != NULL)
+      fprintf(out, "written to %s; ", task->attempt->outcome.trail_file);
+    fprintf(out, "the search goes on for %u more %s\n", left,
+            left == 1 ? "property" : "properties");
+    fflush(out);
+  }
+}
+
+static void add_totals(struct outcome_totals *totals, const struct search_result *result) {
+  totals->searches++;
+  totals->states += outcome_reached(&result->figures);
+  totals->events += result->figures.events;
+  totals->search_seconds += result->figures.seconds;
+}
+
+/* True if the search has to start again in another variant, which is then chosen. */
+static bool starts_again(struct job *job, struct attempt *a, bool counts) {
+  const struct loaded *l = a->variant->loaded;
+  if (counts && judge_merging(l, &a->search, &a->result))
+    job->is_unmerged = true;
+  else if (counts)
+    return false;
+  else if (a->result.limit == SEARCH_PLACES && native_more_places(l->model) > job->places)
+    job->places = native_more_places(l->model);
+  if (loaded_is_compiled(l) &&
+      (a->variant->assumed != NULL || a->result.limit == SEARCH_PLACES))
+    variants_retire(&job->variants, a->variant);
+  return true;
+}
+
+static bool is_decisive(const struct job_request *request, const struct attempt *a) {
+  const struct search_result *r = &a->result;
+  if (r->limit == SEARCH_NO_LIMIT || r->limit == SEARCH_ANSWERED ||
+      (r->error.kind != SEARCH_NO_ERROR && !a->search.keep_going))
+    return true;
+  return !request->is_tentative && r->limit != SEARCH_ABANDONED &&
+         (r->limit != SEARCH_TIME || request->seconds == 0 || r->error.kind != SEARCH_NO_ERROR);
+}
+
+/* A depth limit hides the limit that ended the search, so the clock is asked as well. */
+static void note_ending(struct job *job, const struct job_request *request,
+                        enum search_limit limit) {
+  if (limit == SEARCH_INTERRUPTED || (limit == SEARCH_TIME && request->seconds == 0))
+    job->ending = limit;
+  else if (limit == SEARCH_MAX_DEPTH && (job->host_stops || clock_stop_requested()))
+    job->ending = SEARCH_INTERRUPTED;
+  else if (limit == SEARCH_MAX_DEPTH && job->deadline > 0 && clock_now() >= job->deadline)
+    job->ending = SEARCH_TIME;
+}
+
+uint64_t job_search(struct job *job, const struct job_request *request) {
+  const bool is_outer = job->outer == NULL;
+  struct attempt **running = is_outer ? &job->outer : &job->inner;
+  for (;;) {
+    const struct variant_key key = key_of(job, request->task, request->stage);
+    struct attempt *a = job_begin(job, request, &key);
+    if (a == NULL)
+      return 0;
+    if (request->stage == PLAN_MAIN && is_outer)
+      retire_first(job);
+    bool fine = set_limits(job, request, a);
+    *running = a;
+    const bool counts = fine && attempt_search(a, request->is_tentative);
+    if (fine && a->result.limit == SEARCH_UNREADABLE)
+      fine = job_refuse(job, sink_why(job->checkpoint->sink));
+    add_totals(&job->totals, &a->result);
+    if (fine && !starts_again(job, a, counts)) {
+      const uint64_t work = a->result.work;
+      if (is_outer)
+        note_ending(job, request, a->result.limit);
+      job_keep(job, a, is_decisive(request, a));
+      return work;
+    }
+    *running = NULL;
+    drop(job, a);
+    if (!fine)
+      return 0;
+  }
+}

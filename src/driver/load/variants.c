@@ -1,0 +1,94 @@
+/* variants.c - one model, compiled in several ways at the same time. See variants.h. */
+#include "driver/load/variants.h"
+
+#include <string.h>
+
+void variants_open(struct variants *v, struct loaded *l) {
+  *v = (struct variants){
+      .first = {.key = {l->reductions, l->wants_control, l->ts->shape->places}, .loaded = l},
+      .parse_seconds = l->parse_seconds,
+      .compile_seconds = l->compile_seconds};
+}
+
+static bool compile(struct variants *v, struct variant *variant) {
+  struct loaded *l = &variant->copy;
+  if (!loaded_copy(l, v->first.loaded))
+    return false;
+  l->reductions = variant->key.reductions;
+  l->merges_unless_counted = false;
+  l->wants_control = variant->key.control != 0;
+  if (variant->key.places != v->first.key.places)
+    l->places = variant->key.places;
+  l->model->assumed = variant->assumed;
+  const bool fine = loaded_compile(l, l->o, options_warn_truncation(l->o));
+  l->model->assumed = NULL;
+  return fine;
+}
+
+static void close_variant(struct variants *v, struct variant *variant) {
+  struct variant **link = &v->first.next;
+  while (*link != variant)
+    link = &(*link)->next;
+  *link = variant->next;
+  loaded_close_copy(&variant->copy);
+  budget_free(v->first.loaded->budget, BUDGET_MODEL, variant, sizeof *variant);
+}
+
+static struct variant *add(struct variants *v, struct variant_key key,
+                           const struct observed *assumed) {
+  struct variant *variant =
+      budget_alloc(v->first.loaded->budget, BUDGET_MODEL, sizeof *variant);
+  v->status = 3;
+  snprintf(v->why, sizeof v->why, "%s", LOADED_SPENT);
+  if (variant == NULL)
+    return NULL;
+  *variant = (struct variant){
+      .next = v->first.next, .key = key, .assumed = assumed, .loaded = &variant->copy};
+  v->first.next = variant;
+  const bool fine = compile(v, variant);
+  v->parse_seconds += variant->copy.parse_seconds;
+  v->compile_seconds += variant->copy.compile_seconds;
+  if (fine)
+    return variant;
+  v->status = variant->copy.status;
+  snprintf(v->why, sizeof v->why, "%s", variant->copy.why);
+  close_variant(v, variant);
+  return NULL;
+}
+
+static bool has_key(const struct variant *variant, struct variant_key key,
+                    const struct observed *assumed) {
+  return variant->loaded->ts != NULL && variant->assumed == assumed &&
+         memcmp(&variant->key, &key, sizeof key) == 0;
+}
+
+struct variant *variants_take(struct variants *v, struct variant_key key,
+                              const struct observed *assumed) {
+  struct variant *variant = &v->first;
+  while (loaded_is_compiled(v->first.loaded) && variant != NULL &&
+         !has_key(variant, key, assumed))
+    variant = variant->next;
+  if (variant == NULL)
+    variant = add(v, key, assumed);
+  if (variant != NULL)
+    variant->users++;
+  return variant;
+}
+
+void variants_release(struct variants *v, struct variant *variant) {
+  if (variant != NULL && --variant->users == 0 && variant->is_retired && variant != &v->first)
+    close_variant(v, variant);
+}
+
+void variants_retire(struct variants *v, struct variant *variant) {
+  if (variant->loaded->native != NULL)
+    native_retire(variant->loaded->native);
+  variant->is_retired = true;
+  variant->users++;
+  variants_release(v, variant);
+}
+
+void variants_close(struct variants *v) {
+  while (v->first.next != NULL)
+    close_variant(v, v->first.next);
+}

@@ -1,0 +1,46 @@
+/* variants.h - one model, compiled in several ways at the same time.
+ *
+ * Searches differ in their reductions, a counterexample is shown without dead variable
+ * reduction, and a search may need more process slots. A variant never changes once it is
+ * compiled, so that one search can run during a pause of another.
+ */
+#ifndef CAIRN_DRIVER_LOAD_VARIANTS_H
+#define CAIRN_DRIVER_LOAD_VARIANTS_H
+
+#include "driver/load/loader.h"
+
+struct variant_key {
+  uint32_t reductions; /* enum ir_reduction */
+  uint32_t control;    /* 1: with the facts for partial order reduction */
+  uint32_t places;     /* process slots */
+};
+
+struct variant {
+  struct variant *next;
+  struct variant_key key;
+  const struct observed *assumed; /* by a pilot, or NULL */
+  struct loaded *loaded;          /* the original, or `copy` */
+  struct loaded copy;
+  uint32_t users;
+  bool is_retired;
+};
+
+struct variants {
+  struct variant first; /* the model as it was loaded */
+  double parse_seconds, compile_seconds;
+  int status; /* after a failure, as in struct loaded */
+  char why[600];
+};
+
+/* The model must be compiled. */
+void variants_open(struct variants *, struct loaded *);
+/* The variant with this key, compiled now if need be, with one more user. NULL after a failure,
+ * which is not printed. A model that its language runs itself has only one variant. */
+struct variant *variants_take(struct variants *, struct variant_key, const struct observed *);
+/* NULL is allowed. */
+void variants_release(struct variants *, struct variant *);
+/* No further search will use it. It is closed when it has no users. */
+void variants_retire(struct variants *, struct variant *);
+void variants_close(struct variants *);
+
+#endif

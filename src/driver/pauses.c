@@ -1,0 +1,182 @@
+/* pauses.c - the main search of a task, and what runs during its pauses.
+ *
+ * The main search pauses whenever its work has doubled. Then a probe looks for a deep error of
+ * the same task, and the other tasks get a turn. Probes and turns start afresh and give their
+ * memory back, so the main search loses nothing but time. Their allowances grow geometrically,
+ * which bounds that loss: a tenth of the work for probes, a third for turns.
+ *
+ * Under a time limit the other tasks also get one turn by the clock, when the main search has
+ * used its share.
+ */
+#include "driver/pauses.h"
+
+#include "base/clock.h"
+#include "search/frontier/frontier.h"
+
+enum {
+  PROBE_PART = 10, /* of the work of a task, for its probes */
+  TURN_PART = 4,   /* of the work of the main search, for a turn of all other tasks */
+  TURN_GROWS = 4   /* a turn has at least so many times the allowance of the one before */
+};
+
+bool pauses_allow_restart(const struct job *job) {
+  const struct option_value *v = job->plan->o->value;
+  return v[OPTION_RUNS].number == 1 && job->plan->methods.pilot.stage == PILOT_NONE &&
+         !v[OPTION_CHECK].given && !v[OPTION_SELF_CHECK].given;
+}
+
+/* Some methods take all the memory there is, and some share their state between searches. */
+bool pauses_allow_nesting(const struct job *job) {
+  const struct search_options *search = &job->plan->search;
+  const struct ts *ts = job->plan->loaded->ts;
+  return pauses_allow_restart(job) && search->forget.kind == NULL &&
+         !search->store.kind->sized && search->order.measure == NULL && ts->memory == NULL &&
+         ts->remembers == NULL;
+}
+
+static uint64_t first_states(const struct job *job) {
+  return job->plan->o->value[OPTION_PLAN_AFTER].number;
+}
+
+/* How much work it takes at least to get beyond that many states; 0: the search is there. */
+static uint64_t work_to(uint64_t states, const struct search_figures *figures) {
+  const uint64_t seen = figures->stored > figures->visited ? figures->stored : figures->visited;
+  return seen > states ? 0 : states - seen + 1;
+}
+
+/* ---- bounded searches ------------------------------------------------------------------- */
+
+static bool within_states(void *job, const struct search_figures *figures, uint64_t work,
+                          uint64_t *due) {
+  if (work < *due)
+    return true;
+  *due = work + work_to(first_states(job), figures);
+  return *due > work;
+}
+
+static bool within_work(void *allowance, const struct search_figures *figures, uint64_t work,
+                        uint64_t *due) {
+  (void)figures;
+  *due = *(const uint64_t *)allowance;
+  return work < *due;
+}
+
+void pauses_search_first(struct job *job, uint32_t task) {
+  const struct job_request request = {
+      .task = task, .stage = PLAN_FIRST, .is_tentative = true, .pause = {within_states, job}};
+  struct job_effort *effort = &job->task[task].effort;
+  const uint64_t work = job_search(job, &request);
+  effort->first = effort->turn = job->task[task].is_done ? 0 : work;
+}
+
+static uint64_t search_inner(struct job *job, uint32_t task, enum plan_stage stage,
+                             uint64_t allowance, double seconds) {
+  const struct job_request request = {.task = task,
+                                      .stage = stage,
+                                      .is_tentative = true,
+                                      .seconds = seconds,
+                                      .pause = {within_work, &allowance}};
+  const uint64_t work = job_search(job, &request);
+  job_announce(job);
+  budget_trim();
+  return work;
+}
+
+/* ---- the pauses of a main search -------------------------------------------------------- */
+
+struct pauses {
+  struct job *job;
+  uint32_t task;
+  double share_ends; /* 0: the time is not shared, or that turn is over */
+  bool is_spent;     /* memory ran out in a pause: there are no more */
+};
+
+static bool is_stopping(const struct job *job) {
+  return job->host_stops || clock_stop_requested() ||
+         (job->deadline > 0 && clock_now() >= job->deadline);
+}
+
+static bool gets_turn(const struct pauses *p, uint32_t task) {
+  return task != p->task && job_is_open(p->job, task) && !is_stopping(p->job);
+}
+
+static void probe(const struct pauses *p, uint64_t work) {
+  struct job_effort *effort = &p->job->task[p->task].effort;
+  const uint64_t all = (effort->first + work) / PROBE_PART;
+  if (!stages_may_probe(p->job->plan) || all <= effort->probed || is_stopping(p->job))
+    return;
+  effort->probed += search_inner(p->job, p->task, PLAN_PROBE, all - effort->probed, 0);
+  effort->probes++;
+}
+
+static void give_turns(const struct pauses *p, uint64_t work) {
+  struct job *job = p->job;
+  const uint32_t open = job_count_open(job);
+  const uint64_t allowance = open < 2 ? 0 : work / TURN_PART / (open - 1);
+  for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
+    struct job_effort *effort = &job->task[i].effort;
+    if (gets_turn(p, i) && allowance > 0 && allowance / TURN_GROWS >= effort->turn) {
+      effort->turn = allowance;
+      search_inner(job, i, PLAN_MAIN, allowance, 0);
+    }
+  }
+}
+
+static void share_time(const struct pauses *p) {
+  struct job *job = p->job;
+  uint32_t waiting = 0;
+  for (uint32_t i = 0; i < job->plan->n_tasks; i++)
+    waiting += gets_turn(p, i);
+  for (uint32_t i = 0; i < job->plan->n_tasks && waiting > 0; i++)
+    if (gets_turn(p, i))
+      search_inner(job, i, PLAN_MAIN, UINT64_MAX, (job->deadline - clock_now()) / waiting--);
+}
+
+/* A main search that had no first one before it is left alone while it is as small. */
+static void work_in_pause(struct pauses *p, const struct search_figures *figures,
+                          uint64_t work) {
+  struct job_task *task = &p->job->task[p->task];
+  struct job_effort *effort = &task->effort;
+  const uint64_t wait = effort->first > 0 ? 0 : work_to(first_states(p->job), figures);
+  if (work >= effort->pause) {
+    effort->pause = work + (wait > 0 ? wait : effort->first + work);
+    if (wait == 0)
+      probe(p, work);
+    if (wait == 0 && job_is_open(p->job, p->task))
+      give_turns(p, work);
+  }
+  if (p->share_ends > 0 && clock_now() >= p->share_ends && job_is_open(p->job, p->task)) {
+    p->share_ends = 0;
+    share_time(p);
+  }
+}
+
+/* If the arena runs out of memory here, the main search must not be lost. */
+static bool pause_main(void *context, const struct search_figures *figures, uint64_t work,
+                       uint64_t *due) {
+  struct pauses *p = context;
+  struct job *job = p->job;
+  struct arena *arena = job->plan->loaded->arena;
+  jmp_buf spent;
+  jmp_buf *const before = arena_guard_last(arena, &spent);
+  if (setjmp(spent) != 0)
+    p->is_spent = true;
+  if (!p->is_spent)
+    work_in_pause(p, figures, work);
+  arena_guard_last(arena, before);
+  job_drop_inner(job);
+  *due = p->is_spent ? UINT64_MAX : job->task[p->task].effort.pause;
+  return job_is_open(job, p->task);
+}
+
+void pauses_search_main(struct job *job, uint32_t task, double seconds) {
+  struct job_request request = {.task = task, .stage = PLAN_MAIN, .seconds = seconds};
+  struct pauses pauses = {.job = job, .task = task};
+  const uint32_t open = job_count_open(job);
+  const double now = clock_now();
+  if (job->deadline > 0 && open > 1 && job->checkpoint->write == NULL)
+    pauses.share_ends = now + (job->deadline - now) / open;
+  if (pauses_allow_nesting(job) && (open > 1 || stages_may_probe(job->plan)))
+    request.pause = (struct search_pause_options){pause_main, &pauses};
+  job_search(job, &request);
+}

@@ -1,0 +1,17 @@
+/* pauses.h - the main search of a task, and what runs during its pauses. */
+#ifndef CAIRN_DRIVER_PAUSES_H
+#define CAIRN_DRIVER_PAUSES_H
+
+#include "driver/job.h"
+
+/* True if a search of this job can be given up and made again with the same result. */
+bool pauses_allow_restart(const struct job *);
+/* True if one search of this job can run during a pause of another. */
+bool pauses_allow_nesting(const struct job *);
+
+/* Searches up to the number of states that --plan-after gives. */
+void pauses_search_first(struct job *, uint32_t task);
+/* Searches until the task is done or a limit is reached; `seconds` as in struct job_request. */
+void pauses_search_main(struct job *, uint32_t task, double seconds);
+
+#endif

@@ -1,0 +1,131 @@
+/* stages.c - the automatic plan: when it applies, and the methods of each of its stages.
+ *
+ * A task begins with a plain search of a limited number of states, which gives small models
+ * exact counts and shortest counterexamples. Then it starts again with every sound reduction,
+ * and depth-first probes run in the pauses of that search. See docs/methods/plan.md.
+ */
+#include "driver/stages.h"
+
+#include "driver/methods/reductions.h"
+
+#include "ir/embedded.h"
+#include "search/frontier/frontier.h"
+
+#include <string.h>
+
+static bool gives_any(const struct options *o, const enum option *list, size_t n) {
+  for (size_t i = 0; i < n; i++)
+    if (o->value[list[i]].given)
+      return true;
+  return false;
+}
+
+bool stages_apply(const struct options *o, const struct loaded *l) {
+  static const enum option manual[] = {
+      OPTION_ORDER,      OPTION_STORE,        OPTION_REDUCE,     OPTION_FORGET,
+      OPTION_CYCLES,     OPTION_ACTION_ORDER, OPTION_PROGRESS,   OPTION_NO_PARENTS,
+      OPTION_MOVE_AFTER, OPTION_RUNS,         OPTION_KEEP_GOING, OPTION_STATS,
+      OPTION_MAX_STATES, OPTION_MAX_DEPTH,    OPTION_MAX_VISITS, OPTION_QUERIES,
+      OPTION_CHECK,      OPTION_SELF_CHECK};
+  static const enum option property[] = {OPTION_PROPERTY, OPTION_INVARIANT, OPTION_LTL,
+                                         OPTION_CLAIM};
+  if (o->value[OPTION_PLAN].given)
+    return o->value[OPTION_PLAN].number == OPTIONS_PLAN_AUTO;
+  if (gives_any(o, manual, sizeof manual / sizeof *manual))
+    return false;
+  return strcmp(l->language->name, "promela") == 0 ||
+         ((loaded_is_compiled(l) || loaded_net(l) != NULL) &&
+          gives_any(o, property, sizeof property / sizeof *property));
+}
+
+/* ---- reductions ------------------------------------------------------------------------- */
+
+static struct span first_c_text(const struct ir_embedded *c) {
+  if (c->pieces.n > 0)
+    return c->pieces.at[0]->span;
+  for (uint32_t i = 0; i < c->parts.n; i++)
+    if (c->parts.at[i].span.source != NULL)
+      return c->parts.at[i].span;
+  return c->kept.n > 0 ? c->kept.at[0].span : (struct span){0};
+}
+
+static struct plan_obstacle obstacle(unsigned reductions, const char *cause, struct span span) {
+  return (struct plan_obstacle){reductions, cause, NULL,
+                                span.source == NULL ? (struct ts_place){0} : ir_place(span)};
+}
+
+/* The feature that switches off most. */
+static struct plan_obstacle find_obstacle(const struct plan *p, const struct claim *claim) {
+  const struct ir_model *m = p->loaded->model;
+  const unsigned steps = PLAN_POR | PLAN_MERGE;
+  const struct span nowhere = {0};
+  if (m != NULL && m->embedded != NULL)
+    return obstacle(steps | PLAN_DEAD, "embedded C", first_c_text(m->embedded));
+  if (m != NULL && m->uses_priority)
+    return obstacle(steps, "priorities", m->priority_use);
+  if (m != NULL && m->uses_last)
+    return obstacle(steps, "_last", m->last_use);
+  if (m != NULL && m->synchronous)
+    return obstacle(steps, "'system sync'", nowhere);
+  if (m == NULL && p->loaded->ts->shape->control == NULL)
+    return obstacle(steps, loaded_net(p->loaded) != NULL ? "the size of the net" : "C code",
+                    nowhere);
+  if (claim != NULL && !claim->stutters) {
+    const bool is_ltl = strncmp(claim->what, "ltl ", 4) == 0;
+    return (struct plan_obstacle){steps, is_ltl ? "X in" : "step counting possible in",
+                                  claim->what, claim->place};
+  }
+  const bool is_fair =
+      claim != NULL && claim->has_cycles && p->search.fairness != SEARCH_UNFAIR;
+  if (m != NULL && m->status_use.source != NULL)
+    return obstacle(is_fair ? steps : PLAN_MERGE,
+                    is_fair ? "--fairness and enabled() or pc_value()"
+                            : "enabled() or pc_value()",
+                    m->status_use);
+  return is_fair ? obstacle(PLAN_POR, "--fairness", nowhere) : (struct plan_obstacle){0};
+}
+
+struct stages_reductions stages_reductions(struct plan *p, const struct plan_task *task) {
+  const struct loaded *l = p->loaded;
+  struct stages_reductions found = {0};
+  plan_begin(p, task);
+  if (p->o->value[OPTION_REDUCE].given)
+    return found;
+  struct loaded chosen = {.how = l->how, .checked = l->checked};
+  struct search_options search = p->search;
+  struct rules_case judged = p->methods.judged;
+  judged.search = &search;
+  search.reduce.kind = reducing_automatic();
+  reducing_choose(&chosen, &search, &judged);
+  found.obstacle =
+      find_obstacle(p, task->claim == TS_NONE ? NULL : &l->ts->shape->claim[task->claim]);
+  if (!(l->language->heeds & LANGUAGE_STATEMENTS)) {
+    chosen.reductions = 0;
+    found.obstacle.reductions &= PLAN_POR;
+  }
+  const unsigned off = found.obstacle.reductions;
+  found.of_model = chosen.reductions & ~((off & PLAN_MERGE ? (unsigned)IR_MERGE : 0u) |
+                                         (off & PLAN_DEAD ? (unsigned)IR_DEAD : 0u));
+  found.kind = off & PLAN_POR ? NULL : search.reduce.kind;
+  return found;
+}
+
+/* ---- probes ----------------------------------------------------------------------------- */
+
+bool stages_may_probe(const struct plan *p) {
+  static const enum option prevents[] = {OPTION_ORDER,      OPTION_CYCLES,  OPTION_REDUCE,
+                                         OPTION_KEEP_GOING, OPTION_QUERIES, OPTION_NO_PARENTS};
+  return p->is_automatic && !gives_any(p->o, prevents, sizeof prevents / sizeof *prevents);
+}
+
+/* A search for cycles is depth-first already, so its probes never take the usual order. */
+void stages_make_probe(struct search_options *search, uint64_t n) {
+  static const enum search_siblings siblings[] = {SEARCH_REVERSED, SEARCH_SHUFFLED,
+                                                  SEARCH_AS_FIRED};
+  search->order.kind = frontier_by_name("dfs");
+  search->order.siblings = siblings[n % (search->engine == NULL ? 3 : 2)];
+  search->store.moves = search->store.allow_lossy = false;
+  search->store.move_after = 0;
+  search->seed += n;
+  search->shortens = true;
+}

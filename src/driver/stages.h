@@ -1,0 +1,25 @@
+/* stages.h - the automatic plan: when it applies, and the methods of each of its stages. */
+#ifndef CAIRN_DRIVER_STAGES_H
+#define CAIRN_DRIVER_STAGES_H
+
+#include "driver/plan.h"
+
+#include "report/plan.h"
+
+/* The reductions that are sound for a task and that the other methods allow. */
+struct stages_reductions {
+  unsigned of_model;                 /* enum ir_reduction */
+  const struct reduction_kind *kind; /* partial order reduction, or NULL */
+  struct plan_obstacle obstacle;     /* why there are no more; `cause` NULL: there is none */
+};
+
+/* True if the command gets the automatic plan; the model must be parsed. */
+bool stages_apply(const struct options *, const struct loaded *);
+/* Calls plan_begin(). There are none if the command names reductions itself. */
+struct stages_reductions stages_reductions(struct plan *, const struct plan_task *);
+/* True if the plan may add probes to a task's search. */
+bool stages_may_probe(const struct plan *);
+/* Turns the options of a task's search into those of its n-th probe, from 0 on. */
+void stages_make_probe(struct search_options *, uint64_t n);
+
+#endif

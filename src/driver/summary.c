@@ -1,0 +1,163 @@
+/* summary.c - one outcome for a whole job. See summary.h. */
+#include "driver/summary.h"
+
+#include "driver/judge.h"
+#include "driver/queries.h"
+
+#include "search/frontier/frontier.h"
+
+#include <string.h>
+
+/* An implied search that was not needed is left out. */
+static bool is_reported(const struct job *job, uint32_t task) {
+  return job->task[task].is_done || job_is_open(job, task);
+}
+
+/* What kept an open task from its answer. */
+static enum search_limit limit_of(const struct job *job, const struct job_task *task) {
+  if (job->ending != SEARCH_NO_LIMIT)
+    return job->ending;
+  return task->failure != NULL ? SEARCH_MEMORY : SEARCH_TIME;
+}
+
+static const char *why_unsearched(const struct job *job, const struct job_task *task) {
+  return task->failure != NULL ? task->failure : search_limit_text(limit_of(job, task));
+}
+
+static unsigned reductions_of(const struct attempt *a) {
+  const unsigned of_model = a->variant->key.reductions;
+  return (a->result.figures.choice.is_used ? PLAN_POR : 0u) |
+         (of_model & IR_MERGE ? PLAN_MERGE : 0u) | (of_model & IR_DEAD ? PLAN_DEAD : 0u);
+}
+
+static void answer_all(struct summary *s, struct job *job) {
+  const struct plan *plan = job->plan;
+  s->answer = ARENA_ARRAY(plan->loaded->arena, plan->n_tasks, struct outcome_claim);
+  for (uint32_t i = 0; i < plan->n_tasks; i++) {
+    struct job_task *task = &job->task[i];
+    struct attempt *a = task->attempt;
+    if (!is_reported(job, i))
+      continue;
+    struct outcome_claim *answer = &s->answer[s->n_answers++];
+    if (a == NULL) {
+      *answer = judge_unsearched(plan->loaded, &plan->task[i], why_unsearched(job, task));
+      continue;
+    }
+    if (a->result.limit == SEARCH_ABANDONED)
+      a->result.limit = limit_of(job, task);
+    if (!task->is_done)
+      attempt_judge(a);
+    *answer = judge_task(plan->loaded, a->task, &a->outcome);
+    answer->stage = plan->is_automatic ? plan_stage_name(a->stage, reductions_of(a)) : NULL;
+  }
+}
+
+/* The first violation that was found, else the first doubt, else the first task. */
+static struct attempt *choose_shown(const struct job *job) {
+  struct attempt *shown = job->violation;
+  for (uint32_t i = 0; i < job->plan->n_tasks && job->violation == NULL; i++) {
+    struct attempt *a = is_reported(job, i) ? job->task[i].attempt : NULL;
+    if (a != NULL && (shown == NULL || (shown->outcome.verdict == OUTCOME_VERIFIED &&
+                                        a->outcome.verdict != OUTCOME_VERIFIED)))
+      shown = a;
+  }
+  return shown;
+}
+
+/* A property that was not searched for leaves the job inconclusive. */
+static void note_unsearched(const struct job *job, struct outcome *outcome) {
+  for (uint32_t i = 0; i < job->plan->n_tasks; i++)
+    if (is_reported(job, i) && job->task[i].attempt == NULL &&
+        (outcome->result == NULL || outcome->verdict == OUTCOME_VERIFIED)) {
+      outcome->verdict = OUTCOME_INCONCLUSIVE;
+      outcome->reason = why_unsearched(job, &job->task[i]);
+      return;
+    }
+}
+
+/* ---- the plan --------------------------------------------------------------------------- */
+
+static void add_obstacle(struct plan_report *report, struct plan_obstacle *list,
+                         const struct plan_obstacle *o) {
+  for (uint32_t i = 0; i < report->n_obstacles; i++)
+    if (list[i].claim == o->claim && strcmp(list[i].cause, o->cause) == 0)
+      return;
+  list[report->n_obstacles++] = *o;
+}
+
+/* It describes the search for the violation, or else the largest one. */
+static void report_plan(struct summary *s, const struct job *job) {
+  static const struct plan_obstacle no_memory = {
+      PLAN_POR | PLAN_MERGE | PLAN_DEAD, "the memory budget", NULL, {0}};
+  const struct plan *plan = job->plan;
+  const uint64_t small = plan->o->value[OPTION_PLAN_AFTER].number;
+  struct plan_obstacle *list =
+      ARENA_ARRAY(plan->loaded->arena, plan->n_tasks + 1, struct plan_obstacle);
+  struct plan_report *report = &s->plan;
+  const struct attempt *a = s->shown;
+  for (uint32_t i = 0; i < plan->n_tasks; i++) {
+    const struct job_task *task = &job->task[i];
+    const struct attempt *b = task->attempt;
+    report->probes += task->effort.probes;
+    if (b == NULL || (task->effort.first == 0 && b->stage != PLAN_PROBE &&
+                      b->result.figures.stored <= small))
+      continue;
+    if (job->violation == NULL && b->result.work > a->result.work)
+      a = b;
+    if (task->reductions.obstacle.reductions != 0)
+      add_obstacle(report, list, &task->reductions.obstacle);
+  }
+  if (job->is_unreduced)
+    add_obstacle(report, list, &no_memory);
+  const struct search_result *r = &s->shown->result;
+  const bool had_first =
+      a->stage != PLAN_FIRST && job->task[a->task - plan->task].effort.first > 0;
+  report->obstacle = list;
+  report->stage = a->stage;
+  report->reductions = reductions_of(a);
+  report->order = a->search.order.kind->name;
+  report->first_states = had_first ? small : 0;
+  report->has_trail = attempt_has_trail(s->shown);
+  report->is_shortest = report->has_trail && r->error.trail.n_cycle == 0 &&
+                        (s->shown->search.order.kind->traits & FRONTIER_SHORTEST) &&
+                        !r->figures.choice.is_used && s->shown->n_merged == 0;
+}
+
+/* True if --reduce auto would add a reduction to the search. */
+static bool could_reduce(struct job *job, const struct attempt *a) {
+  if (job->plan->is_automatic || job->plan->queries.n > 0)
+    return false;
+  const struct stages_reductions r = stages_reductions(job->plan, a->task);
+  return r.kind != NULL || (r.of_model & IR_MERGE);
+}
+
+void summary_make(struct summary *s, struct job *job) {
+  struct plan *plan = job->plan;
+  const struct checkpoint *c = job->checkpoint;
+  answer_all(s, job);
+  s->shown = choose_shown(job);
+  struct outcome *outcome = s->shown == NULL ? &job->blank : &s->shown->outcome;
+  if (s->shown == NULL || plan->queries.n == 0)
+    note_unsearched(job, outcome);
+  if (s->shown == NULL)
+    return;
+  outcome->checkpoints = (struct outcome_checkpoints){c->written, c->bytes, c->seconds};
+  outcome->could_reduce = could_reduce(job, s->shown);
+  if (s->shown->variant->loaded->native != NULL) {
+    native_figures(s->shown->variant->loaded->native, &s->native);
+    const bool by_cc =
+        s->native.swapped || plan->o->value[OPTION_COMPILER].number == OPTIONS_CC;
+    outcome->compiler = by_cc ? "cc" : "tcc";
+  }
+  if (plan->is_automatic) {
+    report_plan(s, job);
+    outcome->plan = &s->plan;
+  }
+  if (plan->queries.n > 0) {
+    queries_answer(&plan->queries, plan->loaded, outcome);
+    outcome_judge(outcome);
+  } else if (s->n_answers > 1 || plan->task[0].claim != TS_NONE) {
+    outcome->claim = s->answer;
+    outcome->n_claims = s->n_answers;
+  }
+}

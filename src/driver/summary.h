@@ -1,0 +1,19 @@
+/* summary.h - one outcome for a whole job: the search that matters most, a result for each
+ * property, the totals, and what the plan chose. */
+#ifndef CAIRN_DRIVER_SUMMARY_H
+#define CAIRN_DRIVER_SUMMARY_H
+
+#include "driver/job.h"
+
+struct summary {
+  struct attempt *shown; /* whose outcome is that of the job; NULL: no search was made */
+  struct outcome_claim *answer;
+  uint32_t n_answers;
+  struct native_figures native; /* of the model that was searched */
+  struct plan_report plan;
+};
+
+/* After the runner. */
+void summary_make(struct summary *, struct job *);
+
+#endif

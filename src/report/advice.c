@@ -1,0 +1,183 @@
+/* advice.c - what to try after a search has ended at a limit, the most promising first. */
+#include "report/number.h"
+#include "report/outcome.h"
+#include "report/plan.h"
+
+#include "search/rules.h"
+#include "search/rules_traits.h"
+#include "ts/claim.h"
+
+#include <string.h>
+
+/* Whether a store would do in place of the one in use: exact, and not refused. */
+static bool would_do(const struct outcome *run, const struct store_kind *kind) {
+  struct search_options other = *run->search;
+  other.store = (struct search_store_options){.kind = kind};
+  return (kind->has & STORE_EXACT) && search_refusal(&other) == NULL;
+}
+
+/* Small ones with two digits. */
+static void print_bytes(double bytes, FILE *out) {
+  fprintf(out, bytes < 1 ? "%.2f" : "%.1f", bytes);
+}
+
+/* "NAME (about N bytes per state, N MiB for these)"; where that is not so sure, "N to N bytes
+ * per state, N MiB to N MiB for these". */
+static void print_store(const struct outcome *run, const struct search_estimate *e, FILE *out) {
+  const double states = (double)outcome_reached(&run->result->figures);
+  const uint64_t least = (uint64_t)(e->least * states), most = (uint64_t)(e->most * states);
+  const bool sure = e->most <= OUTCOME_SURE * e->least;
+  fprintf(out, "%s (%s", e->kind->name, sure ? "about " : "");
+  print_bytes(sure ? e->bytes : e->least, out);
+  if (!sure) {
+    fputs(" to ", out);
+    print_bytes(e->most, out);
+  }
+  fprintf(out, " bytes per state, %s%s%s for these)",
+          number_bytes(sure ? (uint64_t)(e->bytes * states) : least).at, sure ? "" : " to ",
+          sure ? "" : number_bytes(most).at);
+}
+
+/* How what was printed is known: the same search with these stores, or its beginning. */
+static void print_seen(const struct search_result *r, FILE *out) {
+  uint64_t all = 0, least = UINT64_MAX;
+  for (uint32_t i = 0; i < r->n_estimates; i++) {
+    const uint64_t states = r->estimate[i].states;
+    all = states > all ? states : all;
+    least = states < least ? states : least;
+  }
+  if (least == outcome_reached(&r->figures))
+    fputs(",\n            as the same search with these took", out);
+  else
+    fprintf(out, ",\n            as estimated from the first %s%s%s states",
+            number_grouped(least).at, all > least ? " to " : "",
+            all > least ? number_grouped(all).at : "");
+}
+
+/* The advice so far. */
+struct advice {
+  FILE *out;
+  enum { NOTHING, AFTER_LINE, IN_LINE } at;
+};
+
+/* A long option has a line of its own; short ones share one. */
+static void begin_option(struct advice *a, bool is_long) {
+  fputs(a->at == NOTHING                 ? "advice      try "
+        : a->at == AFTER_LINE || is_long ? ";\n            or "
+                                         : ", or ",
+        a->out);
+  a->at = is_long ? AFTER_LINE : IN_LINE;
+}
+
+static void add_option(struct advice *a, bool applies, const char *text) {
+  if (!applies)
+    return;
+  begin_option(a, false);
+  fputs(text, a->out);
+}
+
+static uint32_t count_smaller_stores(const struct outcome *run) {
+  const struct search_result *r = run->result;
+  uint32_t smaller = 0;
+  for (uint32_t i = 0; i < r->n_estimates; i++)
+    smaller += would_do(run, r->estimate[i].kind) &&
+               r->estimate[i].bytes < search_estimated(r, r->store);
+  return smaller;
+}
+
+/* The exact stores that are estimated to take less than the one in use, or all of them. */
+static bool print_stores(const struct outcome *run, bool only_smaller, const char *head,
+                         FILE *out) {
+  const struct search_result *r = run->result;
+  const double now = search_estimated(r, r->store);
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < r->n_estimates; i++) {
+    const struct search_estimate *e = &r->estimate[i];
+    if (!would_do(run, e->kind) || (only_smaller && e->bytes >= now))
+      continue;
+    fputs(n++ > 0 ? ",\n            " : head, out);
+    print_store(run, e, out);
+  }
+  if (n > 0 && now > 0 && (only_smaller || !would_do(run, r->store)))
+    fprintf(out, ";\n            %s takes about %.1f here", r->store->name, now);
+  if (n > 0)
+    print_seen(r, out);
+  return n > 0;
+}
+
+static bool looks_for_cycles(const struct outcome *run) {
+  return run->shape->product_of != NULL && run->shape->product_of->has_cycles;
+}
+
+/* The options that keep an answer exact come first. Nothing is named that would be refused. */
+static void advise_on_memory(const struct outcome *run, struct advice *a) {
+  const struct search_result *r = run->result;
+  const bool exact = (r->store->has & STORE_EXACT) != 0;
+  const bool is_auto = strcmp(run->store, "auto") == 0;
+  const bool keeps_all = !r->figures.forgetting.is_used && !looks_for_cycles(run);
+  if (count_smaller_stores(run) > 0) {
+    begin_option(a, true);
+    print_stores(run, true, "--store ", a->out);
+  }
+  add_option(a, exact && !is_auto && !looks_for_cycles(run) && r->n_estimates == 0,
+             "--store auto");
+  add_option(a, keeps_all,
+             is_auto || rules_can_forget(r->store) ? "--forget cache"
+                                                   : "--forget cache --store tree");
+  add_option(a, true, "more --memory");
+  add_option(a, exact && keeps_all,
+             is_auto ? "--allow-lossy, which may miss states"
+                     : "--store auto --allow-lossy, which may miss states");
+  if (run->plan != NULL && run->plan->reductions != 0 && (keeps_all || r->n_estimates > 0))
+    fputs(";\n            with --store or --forget, add --plan auto to keep the reductions",
+          a->out);
+}
+
+/* The strategies are in the order in which they helped in docs/benchmarks/forgetting.md. */
+static void advise_on_revisits(const struct outcome *run, struct advice *a) {
+  add_option(a, run->reduce == NULL, "--reduce edge-lean");
+  add_option(a, true,
+             "a cache a quarter larger, or --forget cache:share/16+in-degree+random;\n"
+             "            --max-visits 0 goes on as before");
+}
+
+static void advise_on_time(const struct outcome *run, struct advice *a) {
+  const bool is_saved = run->search->checkpoint.write != NULL;
+  add_option(a, true, is_saved ? "--resume" : "more --time");
+  add_option(a, !is_saved && run->n_answers == 0 && run->n_runs < 2,
+             "--checkpoint FILE to go on later");
+  add_option(a,
+             run->plan == NULL && run->result->figures.level.known && run->n_answers == 0 &&
+                 run->search->parents && !looks_for_cycles(run),
+             "--order dfs for deep errors");
+}
+
+/* Reduction comes first: it often saves orders of magnitude, of both time and memory. */
+void outcome_print_advice(const struct outcome *run, FILE *out) {
+  const enum search_limit limit = run->result->limit;
+  const bool sized = run->forget != NULL && strstr(run->forget, "size=") != NULL;
+  const bool wants_memory = limit == SEARCH_MEMORY || (limit == SEARCH_TREE && !sized);
+  struct advice a = {out, NOTHING};
+  if (limit == SEARCH_NO_LIMIT || limit == SEARCH_INTERRUPTED || limit == SEARCH_ANSWERED ||
+      (run->verdict != OUTCOME_INCONCLUSIVE && !run->counted_all))
+    return;
+  if (wants_memory && count_smaller_stores(run) == 0 &&
+      print_stores(run, false, "estimates   ", out))
+    fputc('\n', out);
+  add_option(&a, run->could_reduce && limit != SEARCH_MAX_DEPTH && limit != SEARCH_REVISITS,
+             "--reduce auto");
+  if (wants_memory)
+    advise_on_memory(run, &a);
+  else if (limit == SEARCH_REVISITS)
+    advise_on_revisits(run, &a);
+  else if (limit == SEARCH_TIME)
+    advise_on_time(run, &a);
+  add_option(&a, limit == SEARCH_TREE && sized, "a larger size= in --forget");
+  add_option(&a, limit == SEARCH_MAX_STATES, "a larger --max-states");
+  add_option(&a, limit == SEARCH_MAX_DEPTH, "a larger --max-depth");
+  add_option(&a, limit == SEARCH_MAX_VISITS, "a larger --max-visits");
+  add_option(&a, limit == SEARCH_CYCLE,
+             "--reduce edge-lean or auto in its place, which lose no error");
+  if (a.at != NOTHING)
+    fputc('\n', out);
+}
