@@ -262,10 +262,8 @@ static struct launch_result launch_cairn(struct worker *w, const struct plan_row
   argv[at++] = w->program;
   argv[at++] = "check";
   bool plans = false; /* a row measures the methods that it names, or the plain search */
-  for (uint32_t i = 0; i < n; i++) {
+  for (uint32_t i = 0; i < n; argv[at++] = row->argv[i++])
     plans |= strcmp(row->argv[i], "--plan") == 0 || strncmp(row->argv[i], "--plan=", 7) == 0;
-    argv[at++] = row->argv[i];
-  }
   if (!plans)
     argv[at++] = "--plan=none";
   argv[at++] = "--json";

@@ -50,7 +50,8 @@ static void help_rare(enum command command, FILE *out) {
   int column = fprintf(out, "More, see cairn help %s:", options_command(command)->name);
   for (uint32_t i = 0; i < OPTIONS; i++) {
     const struct option_entry *e = options_entry((enum option)i);
-    if (!takes(command, i) || !(e->commands & OPTIONS_RARE))
+    if (!takes(command, i) || !(e->commands & OPTIONS_RARE) ||
+        strncmp(e->more, "For tests", 9) == 0)
       continue;
     if (column + 3 + (int)strlen(e->name) > width_for(out))
       column = fprintf(out, "\n ") - 1;

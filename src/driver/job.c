@@ -70,7 +70,7 @@ static bool is_spared(const struct job *job, uint32_t implied) {
     const struct attempt *a = task->attempt;
     if (task->is_done ? a->result.limit != SEARCH_NO_LIMIT || !a->outcome.is_partial ||
                             (a->outcome.verdict == OUTCOME_VIOLATED && !a->search.keep_going)
-                      : task->will_cover)
+                      : task->will_cover || job->ending != SEARCH_NO_LIMIT)
       return true;
   }
   return false;
@@ -263,15 +263,13 @@ void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
     attempt_judge(a);
   if (is_decisive && attempt_has_trail(a) && !publish(job, a)) {
     is_decisive = running == &job->outer; /* else the main search will find it again */
-    a->result.error.kind = is_decisive ? a->result.error.kind : SEARCH_NO_ERROR;
-    a->result.work = 0;
     if (is_decisive)
       fputs("warning: too little memory is left to show the counterexample\n",
             job->plan->o->messages);
   }
   *running = NULL;
   const bool is_further =
-      a->stage != PLAN_PROBE && a->result.error.kind == SEARCH_NO_ERROR && a->result.work > 0 &&
+      a->stage != PLAN_PROBE && a->result.error.kind == SEARCH_NO_ERROR &&
       (task->attempt == NULL || a->result.work > task->attempt->result.work);
   if (!is_decisive && (task->is_done || !is_further)) {
     drop(job, a);
@@ -284,7 +282,7 @@ void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
   job->n_done += is_decisive;
   if (is_decisive && job->violation == NULL && a->outcome.verdict == OUTCOME_VIOLATED)
     job->violation = a;
-  if (!is_decisive || (job->violation != NULL && job->violation != a))
+  if (a->result.limit == SEARCH_ABANDONED || (job->violation != NULL && job->violation != a))
     search_result_trim(&a->result);
 }
 
@@ -331,13 +329,17 @@ static bool starts_again(struct job *job, struct attempt *a, bool counts) {
   return true;
 }
 
+/* A search that was stopped leaves its task open, so that the furthest one is reported. */
 static bool is_decisive(const struct job_request *request, const struct attempt *a) {
   const struct search_result *r = &a->result;
-  if (r->limit == SEARCH_NO_LIMIT || r->limit == SEARCH_ANSWERED ||
-      (r->error.kind != SEARCH_NO_ERROR && !a->search.keep_going))
+  if (r->limit == SEARCH_NO_LIMIT || r->limit == SEARCH_ANSWERED)
     return true;
-  return !request->is_tentative && r->limit != SEARCH_ABANDONED &&
-         (r->limit != SEARCH_TIME || request->seconds == 0 || r->error.kind != SEARCH_NO_ERROR);
+  if (r->error.kind != SEARCH_NO_ERROR)
+    return !a->search.keep_going || !request->is_tentative ||
+           (r->limit == SEARCH_TIME && request->stage == PLAN_FIRST) ||
+           r->limit == SEARCH_INTERRUPTED;
+  return !request->is_tentative && r->limit != SEARCH_ABANDONED && r->limit != SEARCH_TIME &&
+         r->limit != SEARCH_INTERRUPTED;
 }
 
 /* A depth limit hides the limit that ended the search, so the clock is asked as well. */

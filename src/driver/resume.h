@@ -5,7 +5,7 @@
 #include "driver/checkpoint.h"
 #include "driver/plan.h"
 
-/* Once the plan has begun the task that is resumed: returns a sentence about an option that
+/* Once the plan has begun its first task: returns a sentence about an option that
  * contradicts the checkpoint, or NULL. */
 const char *resume_compare(struct checkpoint *, const struct plan *);
 

@@ -87,7 +87,7 @@ static bool resume(struct job *job) {
   enum plan_stage stage;
   if (!job_file_take(job, &task, &stage))
     return false;
-  plan_begin(job->plan, &job->plan->task[task]);
+  plan_begin(job->plan, &job->plan->task[0]);
   const char *why = resume_compare(job->checkpoint, job->plan);
   if (why != NULL)
     return job_refuse(job, why);

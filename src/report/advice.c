@@ -64,7 +64,7 @@ struct advice {
 static void begin_option(struct advice *a, bool is_long) {
   fputs(a->at == NOTHING                 ? "advice      try "
         : a->at == AFTER_LINE || is_long ? ";\n            or "
-                                         : ", or ",
+                                         : ", ",
         a->out);
   a->at = is_long ? AFTER_LINE : IN_LINE;
 }
@@ -164,8 +164,10 @@ void outcome_print_advice(const struct outcome *run, FILE *out) {
   if (wants_memory && count_smaller_stores(run) == 0 &&
       print_stores(run, false, "estimates   ", out))
     fputc('\n', out);
-  add_option(&a, run->could_reduce && limit != SEARCH_MAX_DEPTH && limit != SEARCH_REVISITS,
-             "--reduce auto");
+  if (run->could_reduce && limit != SEARCH_MAX_DEPTH && limit != SEARCH_REVISITS) {
+    begin_option(&a, true);
+    fputs("--reduce auto", out);
+  }
   if (wants_memory)
     advise_on_memory(run, &a);
   else if (limit == SEARCH_REVISITS)

@@ -298,12 +298,12 @@ static void write_costs(struct json *json, const struct outcome *run,
   json_real(json, "parse", run->parse_seconds);
   json_real(json, "compile", run->compile_seconds);
   json_real(json, "search", run->totals.search_seconds);
-  json_real(json, "total", run->totals.seconds);
   json_close_object(json);
   json_object(json, "totals", true);
   json_unsigned(json, "searches", run->totals.searches);
   json_unsigned(json, "states", run->totals.states);
   json_unsigned(json, "events", run->totals.events);
+  json_real(json, "seconds", run->totals.seconds);
   json_close_object(json);
   if (v->seconds > 0)
     json_real(json, "events_per_second", (double)v->events / v->seconds);

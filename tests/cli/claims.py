@@ -157,8 +157,8 @@ def check_all_questions_are_judged_before_the_first_search(t):
 def check_an_error_of_states_decides_no_claim(t):
     t.file("m.pml", COUNTS + "active proctype Q() { assert(x < 2) }\n")
     said = t.run("check", "m.pml", status=1).stdout
-    assert "ltl small  undecided: its search ended at this error: assertion: x < 2 (m.pml:7) after " in said, said
-    assert "properties of states  violated: assertion: x < 2" in said, said
+    assert "ltl small             undecided: its search ended at this error: assertion: x < 2 (m.pml:7) after " in said, said
+    assert "properties of states  violated:  assertion: x < 2" in said, said
     verdicts = {c["name"]: (c["verdict"], c["error"]) for c in t.check("m.pml", status=1)["claims"]}
     assert verdicts[None] == ("violated", "assertion") and verdicts["small"] == ("inconclusive", "assertion"), verdicts
 
@@ -236,8 +236,8 @@ def check_options_that_no_search_heeds(t):
         t.error("check", "--claim", "again", "--property", "acceptance", *words, "m.pml", says=says)
         t.run("check", *words, "m.pml", status=1)  # that of the properties of states does
     for words in [["--claim", "none"], ["--property", "safety"]]:
-        for more in [["--cycles", "scc"], ["--fairness", "weak"]]:
-            t.error("check", *words, *more, "m.pml", says="only have an effect where something is asked of runs")
+        t.error("check", *words, "--cycles", "scc", "m.pml", says="only has an effect on a liveness property")
+        assert "note: --fairness has no effect" in t.run("check", *words, "--fairness", "weak", "m.pml").stderr
         t.run("check", *words, "--cycles", "auto", "--fairness", "none", "m.pml")
 
 
@@ -420,7 +420,7 @@ def check_every_claim_is_answered(t):
         (None, "verified"), ("small", "verified"), ("low", "violated"), ("again", "verified"), ("stays", "violated")]
     done = t.run("check", "m.pml", status=1)
     assert done.stdout.startswith("violated: ltl low does not hold after "), done.stdout
-    assert "\nltl small  verified: no error in " in done.stdout, done.stdout
+    assert "\nltl small             verified: no error in " in done.stdout, done.stdout
     answer = t.check("--claim", "small", "m.pml")
     assert [c["name"] for c in answer["claims"]] == ["small"] and answer["verdict"] == "verified"
     answer = t.check("--claim", "small", "--claim", "stays", "m.pml", status=1)

@@ -30,7 +30,7 @@ ltl often { [] <> b }
 """)
     done = t.run("check", "--time", "0.3", "m.pml", status=3)
     assert done.stdout.startswith("inconclusive: the time limit was reached"), done.stdout
-    assert "ltl often  inconclusive: the time limit was reached" in done.stdout, done.stdout
+    assert "ltl often             inconclusive: the time limit was reached" in done.stdout, done.stdout
 
 
 # One event of very many steps, by runs of steps and within a d_step.
@@ -100,13 +100,13 @@ def check_a_want_of_memory_comes_with_advice(t):
     if t.is_sanitized():
         return  # the program itself takes more than this budget there
     t.file("m.dve", ENDLESS)
-    for words, others in [(["--store", "full"], "--reduce auto, --forget cache, more --memory, --store auto --allow-lossy, "),
+    for words, others in [(["--store", "full"], "--forget cache, more --memory, --store auto --allow-lossy, "),
                           (["--store", "tree", "--reduce", "edge-lean"], "--forget cache, more --memory, --store auto --allow-lossy, "),
-                          (["--store", "collapse"], "--reduce auto, --forget cache --store tree, more --memory, "),
-                          (["--store", "compact"], "--reduce auto, --forget cache --store tree, more --memory\n"),
-                          (["--forget", "cache"], "--reduce auto, more --memory\n"),
-                          (["--order", "dfs", "--store", "full"], "--reduce auto, --forget cache, more --memory, "),
-                          (["--ltl", "[]<>P0.n<250", "--store", "full"], "more --memory\n"), ([], "--reduce auto, --forget cache, ")]:
+                          (["--store", "collapse"], "--forget cache --store tree, more --memory, "),
+                          (["--store", "compact"], "--forget cache --store tree, more --memory\n"),
+                          (["--forget", "cache"], "more --memory\n"),
+                          (["--order", "dfs", "--store", "full"], "--forget cache, more --memory, "),
+                          (["--ltl", "[]<>P0.n<250", "--store", "full"], "more --memory\n"), ([], "--forget cache, ")]:
         done = t.run("check", "--memory", "9M", *words, "--json", "a.json", "m.dve", status=3)
         answer = json.loads((t.folder / "a.json").read_text())
         estimates = {e["store"]: e for e in answer["store_estimates"]}
@@ -122,7 +122,8 @@ def check_a_want_of_memory_comes_with_advice(t):
         used = answer["store_in_use"]
         smaller = [s for s, e in estimates.items() if e["bytes_per_state"] < estimates[used]["bytes_per_state"] and
                    s not in ("compact", *(["collapse", "automaton", "comback"] if "--forget" in words else []))]
-        assert ("advice      try --store " in advice) == bool(smaller), (words, advice)
+        assert advice.startswith("advice      try --reduce auto;") == ("--reduce" not in words), (words, advice)
+        assert bool(re.search(r" (try|or) --store \w+ \(", advice)) == bool(smaller), (words, advice)
         at = [advice.index(s + " (") for s in smaller]
         assert at == sorted(at), (words, advice)
     for words in [["--cycles", "scc"], ["--cycles", "owcty", "--order", "bfs"]]:  # nothing that would be refused
@@ -130,7 +131,8 @@ def check_a_want_of_memory_comes_with_advice(t):
         for store in re.findall(r"(\w+) \((?:about )?[0-9.]+", said[said.index("advice  "):]):
             t.run("check", "--ltl", "[]<>P0.n<250", "--store", store, *words, "--max-states", "10", "m.dve", status=3)
         assert "automaton" not in said[said.index("advice  "):], said
-    assert "advice" not in t.run("check", "--memory", "40M", "--max-states", "100", "m.dve", status=3).stdout
+    said = t.run("check", "--memory", "40M", "--max-states", "100", "m.dve", status=3).stdout
+    assert "advice      try --reduce auto;\n            or a larger --max-states\n" in said, said
 
 
 def check_sizes_may_have_decimals(t):

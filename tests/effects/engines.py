@@ -74,6 +74,9 @@ active proctype P() { accept: x = 1; q!1; q!2; do :: x = 1 - x od }
 
 # An option: what to give, what beside it, and the model.
 CASES = {
+    "--plan": (["--plan", "auto"], ["--max-depth", "1000"], MODEL),
+    "--plan-after": (["--plan-after", "5"], ["--plan", "auto"], MODEL),
+    "--junit": (["--junit", "report.xml"], [], MODEL),
     "--order": (["--order", "random"], ["--store", "full"], MODEL),
     "--store": (["--store", "compact:16"], [], MODEL),
     "--forget": (["--forget", "cache,size=300"], [], MODEL),

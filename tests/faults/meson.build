@@ -7,3 +7,7 @@ test('promela verdicts', python, args: [random_verdicts, '--cairn', cairn, '--fi
   env: unfilled, suite: 'models', timeout: 600)
 test('promela fair merge facts', python, args: [random_verdicts, '--cairn', cairn, '--facts', '--count', few == 1 ? '50' : '8'],
   env: unfilled, suite: 'models', timeout: 600)
+test('promela plan', python, args: [random_verdicts, '--cairn', cairn, '--plan', '--count', few == 1 ? '80' : '10'],
+  env: unfilled, suite: 'models', timeout: 600)
+test('promela plan of reference models', python,
+  args: [files('../promela/plan.py'), '--cairn', cairn, '--most', '3000', '--after', '20'], suite: 'counts', timeout: 600)

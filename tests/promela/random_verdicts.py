@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Random Promela models must get the same verdicts with a reduction as without.
 
-    random_verdicts.py [--cairn PROGRAM] [--count N] [--first SEED] [--jobs N] [--reduce NAMES] [--facts]
+    random_verdicts.py [--cairn PROGRAM] [--count N] [--first SEED] [--jobs N] [--reduce NAMES] [--facts] [--plan]
     random_verdicts.py --show SEED
 
 random_model.py avoids what Spin cannot judge (endless and failing steps), and most of its models end or fail
@@ -11,6 +11,7 @@ location: rendezvous, timeout, else, unless and provided. Some have endless atom
 
 Each model is asked for safety (also with --keep-going, comparing unreached statements), and for a formula
 and for progress under each fairness. --facts runs --check merge in place of the reduced search.
+--plan runs the automatic plan, with a first stage of a few states, and also asks for several formulas at once.
 """
 import argparse
 import collections
@@ -43,6 +44,8 @@ FEATURES = {
 CHANCE = {"rendezvous": 0.6, "timeout": 0.3, "queue": 0.2, "assertion": 0.2, "endless": 0.25, "failing": 0.15}
 FORMULAS = ["<> done", "<> done", "<> done", "[] <> g", "<> [] !g", "[] (g -> <> done)", "!h U done",
             "([] <> g) -> <> done", "[] !(g && h)"]
+# Changes no verdict, but makes the plain search large, and so gives the first probe a large allowance.
+NOISE = "active [12] proctype N() { bit b; if :: b = 1 :: skip fi; b = 0; end: false }\n"
 FAIRNESS = ("none", "weak", "strong")
 
 
@@ -92,9 +95,15 @@ class Model:
             yield "ltl " + fairness, ["--ltl", self.formula, *how]
             yield "progress " + fairness, ["--property", "progress", *how]
 
+    def plan_questions(self):
+        """Without a method, so that there are probes."""
+        yield "ends", []
+        yield "ltl auto", ["--ltl", self.formula]
+        yield "several", [word for formula in self.r.sample(FORMULAS[2:], 3) for word in ("--ltl", formula)]
+
 
 def ask(cairn, path, words):
-    """(what must not depend on the reduction, stored states); raises if there is no complete answer."""
+    """(what must not depend on the reduction, the answer); raises if there is no complete answer."""
     done = subprocess.run([cairn, "check", path, "--compiler", "tcc", "--trail", os.devnull, "--json", "-", *words],
                           capture_output=True, text=True, timeout=120, check=False)
     if done.returncode not in (0, 1, 3) or "internal error" in done.stderr:
@@ -105,26 +114,46 @@ def ask(cairn, path, words):
     facts = [answer["verdict"]]
     if "--keep-going" in words:
         facts += [answer["deadlocks"] > 0, sorted((u["line"], u["column"]) for u in answer["unreached"])]
-    return facts, answer["states"]["stored"]
+    return facts, answer
+
+
+def claim_verdicts(answer):
+    """Of each formula; None if a search for one has ended at an error of the system."""
+    own = (None, "claim-violated", "acceptance-cycle")
+    claims = [c for c in answer["claims"] if c["name"] is not None]
+    return [c["verdict"] for c in claims] if all(c["error"] in own for c in claims) else None
 
 
 def compare(args, seed):
     model, wrong, seen = Model(seed), [], collections.Counter()
     other = ["--check", "merge"] if args.facts else ["--reduce", args.reduce]
-    with tempfile.NamedTemporaryFile("w", suffix=".pml") as file:
-        file.write(model.text)
-        file.flush()
-        for name, words in model.questions():
+    questions = list(model.questions())
+    if args.plan:
+        other = ["--plan", "auto", "--plan-after", str(1 + seed % 8)]
+        questions += model.plan_questions()
+    with tempfile.NamedTemporaryFile("w", suffix=".pml") as file, \
+            tempfile.NamedTemporaryFile("w", suffix=".pml") as noisy:
+        for out, text in (file, model.text), (noisy, model.text + NOISE):
+            out.write(text)
+            out.flush()
+        for name, words in questions:
             if "por" in args.reduce and "--fairness" in words:  # refused
                 continue
             try:
-                plain, states = ask(args.cairn, file.name, words)
-                reduced, fewer = ask(args.cairn, file.name, words + other)
+                plain, whole = ask(args.cairn, file.name, words + ["--plan", "none"])
+                if args.plan and seed % 2 and name in ("safety", "ends", "ltl auto", "several"):
+                    reduced, answer = ask(args.cairn, noisy.name, words + ["--plan-after", "400"])
+                else:
+                    reduced, answer = ask(args.cairn, file.name, words + other)
             except (RuntimeError, subprocess.TimeoutExpired) as problem:
                 wrong.append("%s %s: %s" % (name, words, problem))
                 continue
             seen[name, plain[0]] += 1
-            seen[name, "reduced"] += fewer < states
+            seen[name, "reduced"] += answer["states"]["stored"] < whole["states"]["stored"]
+            if args.plan:
+                seen["safety", "probe"] += answer["plan"]["stage"] == "probe"
+            if name == "several" and claim_verdicts(whole) and claim_verdicts(answer):
+                plain, reduced = plain + claim_verdicts(whole), reduced + claim_verdicts(answer)
             if plain != reduced:
                 wrong.append("%s %s: %s, not %s" % (name, words, reduced, plain))
     return seed, wrong, seen
@@ -138,6 +167,7 @@ def main():
     parser.add_argument("--jobs", type=int, default=2)
     parser.add_argument("--reduce", default="auto")
     parser.add_argument("--facts", action="store_true")
+    parser.add_argument("--plan", action="store_true")
     parser.add_argument("--show", type=int)
     args = parser.parse_args()
     if args.show is not None:
@@ -157,6 +187,9 @@ def main():
         if args.count >= 50 and not all(total[name, kind] for kind in needed):
             print("FAILED: the sample is one-sided for " + name)
             failed += 1
+    if args.plan:
+        print("%d searches were decided by a probe" % total["safety", "probe"])
+        failed += args.count >= 50 and not total["safety", "probe"]
     print("%d passed, %d failed" % (passed, failed))
     return 1 if failed or not passed else 0
 

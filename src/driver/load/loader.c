@@ -465,11 +465,6 @@ bool loaded_again(struct loaded *l, const struct options *o, bool report_truncat
   return loaded_compile(l, o, report_truncation);
 }
 
-bool loaded_grow(struct loaded *l, const struct options *o, bool report_truncation) {
-  l->places = native_more_places(l->model);
-  return loaded_again(l, o, report_truncation);
-}
-
 void loaded_close(struct loaded *l) {
   if (l->native != NULL)
     native_close(l->native);

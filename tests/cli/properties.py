@@ -1,0 +1,144 @@
+#!/usr/bin/env python3
+"""Several properties in one command: turns, early reports, trails, the table, totals and JUnit."""
+
+import re
+import sys
+from xml.etree import ElementTree
+
+from harness import DIVIDES, ROUND, main
+
+# The safety search cannot finish.
+HUGE = "int n;\ninit { do :: n = (n + 1) % 2000000000 od }\n"
+SMALL = """byte x;
+active proctype P() { do :: x < 3 -> x++ :: x == 3 -> x = 0 od }
+ltl small { [] (x < 4) }
+ltl low { [] (x < 3) }
+ltl stays { <> [] (x == 3) }
+ltl safety { [] (x < 2) }
+"""
+
+
+def verdicts(answer):
+    return [c["verdict"] for c in answer["claims"]]
+
+
+def check_a_violation_is_reported_while_another_search_goes_on(t):
+    """In the first round, and in a turn."""
+    for bound, words in (4000, []), (4000, ["--plan-after", "10"]), (4000, ["--order", "bfs", "--plan-after", "10"]):
+        t.file("m.pml", HUGE + "ltl low { [] (n < %d) }" % bound)
+        process = t.start("check", "m.pml", "--memory", "1G", *words)
+        assert process.stderr.readline() == b"note: violated: ltl low does not hold after 4,001 steps\n"
+        assert b"written to m.trail; the search goes on for 1 more property" in process.stderr.readline()
+        assert process.poll() is None
+        t.run("trail", "m.pml", "m.trail")
+        process.terminate()
+        assert process.wait(timeout=120) == 1
+        (t.folder / "m.trail").unlink()
+
+
+def check_a_turn_verifies_a_smaller_property(t):
+    t.file("m.pml", HUGE + "ltl soon { <> (n == 2000) }")
+    answer = t.check("m.pml", "--plan-after", "10", "--max-states", "200000", status=3)
+    assert verdicts(answer) == ["inconclusive", "verified"]
+    assert answer["totals"]["searches"] > 4 and answer["totals"]["events"] < 1.34 * 200000
+
+
+def check_time_is_shared_where_searches_cannot_take_turns(t):
+    t.file("m.pml", HUGE + "ltl low { [] (n < 300) }")
+    answer = t.check("m.pml", "--forget", "cache,size=100000000", "--plan-after", "10", "--time", "2", status=1)
+    assert verdicts(answer) == ["inconclusive", "violated"]
+
+
+def check_each_violation_has_a_trail(t):
+    t.file("m.pml", SMALL)
+    answer = t.check("m.pml", status=1)
+    trails = [None, None, "m.trail", "m.stays.trail", "m.property-5.trail"]
+    assert [c["trail"] for c in answer["claims"]] == trails and answer["trail"] == "m.trail"
+    for claim in answer["claims"][2:]:
+        assert t.run("trail", "m.pml", claim["trail"]).stdout.startswith("violated: " + claim["what"])
+    named = t.check("m.pml", "--trail", "out.txt", "--plan-after", "1", status=1)
+    assert sorted(c["trail"] for c in named["claims"][2:])[-1] == "out.txt"
+    for claim in named["claims"][2:]:
+        assert t.run("trail", "m.pml", claim["trail"]).stdout.startswith("violated: " + claim["what"])
+    assert [c["trail"] for c in t.check("m.pml", "--trail", "/dev/null", status=1)["claims"]] == [None] * 5
+
+
+def check_a_further_trail_replaces_no_other_file(t):
+    t.file("m.pml", SMALL)
+    t.file("m.stays.trail", "mine")
+    assert "the counterexample is not written" in t.run("check", "m.pml", status=1).stderr
+    assert (t.folder / "m.stays.trail").read_text() == "mine"
+
+
+def check_one_error_of_the_system_has_one_trail(t):
+    t.file("m.pml", "byte x; init { x = 1; assert(x == 0) } ltl a { [] (x < 9) } ltl b { [] (x < 8) }")
+    assert [c["trail"] for c in t.check("m.pml", status=1)["claims"]] == ["m.trail"] * 3
+    assert t.files() == ["m.pml", "m.trail"]
+
+
+def check_the_run_ends_with_a_table_and_totals(t):
+    t.file("m.pml", SMALL)
+    answer = t.check("m.pml", status=1)
+    assert answer["totals"]["states"] == sum(c["stored"] for c in answer["claims"])
+    assert answer["totals"]["seconds"] >= answer["seconds"]["search"] > max(c["seconds"] for c in answer["claims"])
+    lines = t.run("check", "m.pml", status=1).stdout.splitlines()
+    *rows, total = lines[-8:-2]
+    assert [row[22:31] for row in rows] == ["verified:"] * 2 + ["violated:"] * 3 and rows[2].endswith("see m.trail")
+    found = re.fullmatch(r"total {17}(\d+) states and \d+ events in 5 searches, (.*)", total)
+    assert int(found[1]) == answer["totals"]["states"] and f"time        {found[2]}" in lines
+    assert lines[-1] == lines[0]
+
+
+def check_fairness_without_liveness_is_a_note(t):
+    t.file("m.dve", ROUND)
+    for words in [], ["--ltl", "[] (x < 5)"]:
+        assert "note: --fairness has no effect" in t.run("check", "m.dve", "--fairness", "weak", *words).stderr
+
+
+def junit(t, name="r.xml"):
+    """(suite, test, "failure", "error" or "system-out") of each test; the counts of the suites must fit."""
+    tests = []
+    for suite in ElementTree.parse(t.folder / name).getroot():
+        found = [(suite.get("name"), test.get("name"), test[0].tag) for test in suite]
+        kinds = [kind for _, _, kind in found]
+        assert [int(suite.get(key)) for key in ("tests", "failures", "errors")] == \
+            [len(found), kinds.count("failure"), kinds.count("error")]
+        tests += found
+    return tests
+
+
+def check_junit_has_a_test_for_each_property(t):
+    t.file("m.pml", SMALL)
+    t.run("check", "m.pml", "--junit", "r.xml", status=1)
+    assert [test[1:] for test in junit(t)] == [("properties of states", "system-out"), ("ltl small", "system-out"),
+                                               ("ltl low", "failure"), ("ltl stays", "failure"),
+                                               ("ltl safety", "failure")]
+    t.run("check", "m.pml", "--junit", "r.xml", "--claim", "none", "--max-states", "2", status=3)
+    assert junit(t) == [("m.pml", "properties of states", "error")]
+
+
+def check_junit_keeps_text_as_text(t):
+    name = t.file('<a & "b">\x01\n.dve', ROUND)
+    t.run("check", name, "--ltl", "[] (x < 5 && x >= 0)", "--junit", "r.xml")
+    assert junit(t)[0] == ('<a & "b">\ufffd\n.dve', "ltl [] (x < 5 && x >= 0)", "system-out")
+
+
+def check_junit_of_several_models(t):
+    models = t.file("a.dve", ROUND), t.file("b.dve", DIVIDES), t.file("c.dve", "process")
+    t.run("check", *models, "--junit", "r.xml", status=2)
+    assert [(test[0], test[2]) for test in junit(t)] == list(zip(models, ("system-out", "failure", "error")))
+
+
+def check_junit_replaces_no_other_file(t):
+    t.file("m.dve", ROUND)
+    t.file("r.xml", '<?xml version="1.0"?>\n<pnml/>')
+    t.error("check", "m.dve", "--junit", "r.xml", says="is there and is not a JUnit report")
+    t.error("check", "m.dve", "m.dve", "--junit", "r.xml", says="is there and is not a JUnit report")
+    t.error("check", "m.dve", "--junit", "a", "--json", "a", says="name the same file")
+    t.error("check", "m.dve", "--junit", "-", says="--junit needs a file")
+    t.run("check", "m.dve", "--junit", "r.xml", "--force")
+    assert len(junit(t)) == 1
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))
