@@ -282,7 +282,7 @@ void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
   job->n_done += is_decisive;
   if (is_decisive && job->violation == NULL && a->outcome.verdict == OUTCOME_VIOLATED)
     job->violation = a;
-  if (a->result.limit == SEARCH_ABANDONED || (job->violation != NULL && job->violation != a))
+  if (job->violation != NULL && job->violation != a)
     search_result_trim(&a->result);
 }
 

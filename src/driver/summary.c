@@ -25,9 +25,8 @@ static const char *why_unsearched(const struct job *job, const struct job_task *
 }
 
 static unsigned reductions_of(const struct attempt *a) {
-  const unsigned of_model = a->variant->key.reductions;
   return (a->result.figures.choice.is_used ? PLAN_POR : 0u) |
-         (of_model & IR_MERGE ? PLAN_MERGE : 0u) | (of_model & IR_DEAD ? PLAN_DEAD : 0u);
+         (a->n_merged > 0 ? PLAN_MERGE : 0u) | (a->n_cleared > 0 ? PLAN_DEAD : 0u);
 }
 
 static void answer_all(struct summary *s, struct job *job) {

@@ -12,6 +12,7 @@
 #include "search/core.h"
 #include "search/tree/tree.h"
 
+#include "base/array.h"
 #include "base/bits.h"
 #include "base/clock.h"
 #include "base/sink.h"
@@ -184,6 +185,22 @@ void search_save(struct search *s, struct sink *sink) {
     search_pass(s, sink);
 }
 
+static bool pass_widths(struct search_result *result, struct sink *sink) {
+  struct search_levels *level = &result->figures.level;
+  uint64_t *width = (uint64_t *)(uintptr_t)level->width, n = width == NULL ? 0 : level->n;
+  sink_pass_count(sink, &n, level->n);
+  if (n > 0 && sink_is_read(sink)) {
+    width = array_resize(result->budget, BUDGET_OPEN, NULL, 0, n * sizeof *width);
+    if (width == NULL)
+      return false;
+    level->width = width;
+    result->level_bytes = n * sizeof *width;
+  }
+  if (n > 0)
+    sink_pass(sink, width, n * sizeof *width);
+  return true;
+}
+
 bool search_result_pass(struct search_result *result, const struct ts_shape *shape,
                         struct sink *sink) {
   struct search_figures figures = result->figures;
@@ -204,7 +221,7 @@ bool search_result_pass(struct search_result *result, const struct ts_shape *sha
   pass_moves(result, sink);
   pass_notes(result, sink);
   pass_error_kind(&result->error, sink);
-  return pass_trail(result, sink);
+  return pass_widths(result, sink) && pass_trail(result, sink);
 }
 
 void worker_checkpoint(struct worker *w) {

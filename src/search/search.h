@@ -349,7 +349,7 @@ struct search_result {
 void search_save(struct search *, struct sink *);
 
 /* Saves the result of a complete search, or loads it into one that has only its budget. The
- * widths of levels and the estimates are left out. False if memory ran out or the sink refused.
+ * estimates are left out. False if memory ran out or the sink refused.
  */
 bool search_result_pass(struct search_result *, const struct ts_shape *, struct sink *);
 

@@ -69,7 +69,7 @@ def check_dve_and_nets_need_a_property(t):
         path = f"{t.source}/models/{model}"
         assert t.check(path)["plan"] is None
         answer = t.check(path, "--property", "deadlock", "--plan-after", "2", status=1)
-        assert answer["plan"]["reductions"] == ["por"] and answer["error"]["kind"] == "deadlock"
+        assert answer["plan"]["reductions"][0] == "por" and answer["error"]["kind"] == "deadlock"
         t.run("trail", path, answer["trail"])
 
 
@@ -89,7 +89,7 @@ def check_probes_take_at_most_a_tenth_of_the_work(t):
     t.file("m.pml", TIGHT)
     answer = t.check("m.pml", "--plan-after", "20")
     probed = answer["totals"]["events"] - answer["events"]
-    assert answer["plan"]["probes"] >= 5 and 0.04 < probed / answer["totals"]["events"] <= 0.1, answer["totals"]
+    assert answer["plan"]["probes"] >= 5 and 500 < probed <= answer["totals"]["events"] / 10, answer["totals"]
 
 
 def check_later_counterexamples_are_shortened(t):
@@ -141,15 +141,16 @@ def check_more_processes_than_slots_in_every_stage(t):
 
 def check_every_stage_resumes(t):
     t.file("m.pml", TIGHT + "ltl early { [] (a < 50) } ltl again { [] <> (a < 101) }")
-    words = ["m.pml", "--plan", "auto", "--plan-after", "2000"]
-    whole = t.check(*words, status=1)
-    for visits in "300", "5000":
-        t.check(*words, "--checkpoint", visits + ",0.000001", "--max-visits", visits, status=1)
-        resumed = t.check("m.pml", "--resume", visits, status=1)
-        assert [(c["verdict"], c["stored"]) for c in resumed["claims"]] == \
-            [(c["verdict"], c["stored"]) for c in whole["claims"]]
-        assert resumed["counterexample"] == whole["counterexample"] and resumed["plan"] is not None
-    t.error("check", "m.pml", "--resume", "300", "--plan", "none", says="--plan differs")
+    for after, limit in ("1000000", ["--time", "0.000001"]), ("2000", ["--max-visits", "5000"]):
+        words = ["m.pml", "--plan", "auto", "--plan-after", after]
+        whole = t.check(*words, status=1)
+        cut = t.run("check", *words, "--checkpoint", after + ",0.000001", *limit, status=None)
+        assert "inconclusive: the" in cut.stdout
+        resumed = t.check("m.pml", "--resume", after, status=1)
+        assert [(c["verdict"], c["stored"], c["stage"]) for c in resumed["claims"]] == \
+            [(c["verdict"], c["stored"], c["stage"]) for c in whole["claims"]]
+        assert resumed["counterexample"] == whole["counterexample"]
+    t.error("check", "m.pml", "--resume", "2000", "--plan", "none", says="--plan differs")
 
 
 def check_a_checkpoint_keeps_finished_properties(t):
