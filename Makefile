@@ -26,6 +26,7 @@
 #   make bench-nets     what an event of a net costs, from 20 to 20,000 transitions
 #   make bench-cycles   what looking for cycles costs, and how long lassos are, beside Spin
 #   make bench-promela  speed and memory beside Spin on thirteen models, and from text to verdict
+#   make bench-plan     cairn check without options, compared with spin -run on 26 cases
 #   make walk       what a newcomer does, in a fresh clone without the libraries of the tests: try, install, uninstall, deb
 #   make fuzz       every fuzz target for FUZZ_SECONDS over its corpus
 #   make install    to PREFIX, with DESTDIR in front; make uninstall takes it away again
@@ -36,7 +37,7 @@ PREFIX ?= /usr/local
 FUZZ_SECONDS ?= 30
 SANITIZED_TESTS = tools/check.py build-sanitize --no-suite structure --no-suite lint --no-suite counts --timeout-multiplier 5
 
-.PHONY: all try walk check check-all lint lint-base estimates checkpoint counts promela nets soundness models mutants budget truth bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-promela bench-cycles sanitize fuzz install uninstall deb clean setup setup-build
+.PHONY: all try walk check check-all lint lint-base estimates checkpoint counts promela nets soundness models mutants budget truth bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-promela bench-plan bench-cycles sanitize fuzz install uninstall deb clean setup setup-build
 
 all: build/build.ninja
 	@ninja -C build
@@ -96,6 +97,8 @@ promela: all
 	@tests/promela/automata.py --dump build/tests/promela/promela_dump
 	@tests/promela/random_spin.py --cairn build/cairn --count 10000
 	@tests/promela/random_verdicts.py --cairn build/cairn --count 20000
+	@tests/promela/random_verdicts.py --cairn build/cairn --count 5000 --plan
+	@tests/promela/plan.py --cairn build/cairn
 
 nets: all
 	@tests/pnml/counts.py --cairn build/cairn --most 2000000 --stores full,tree,comback,comback:numbers+cache=100+shorten
@@ -156,6 +159,9 @@ bench-nets: all
 
 bench-promela: all
 	@bench/promela.py --cairn build/cairn --repeat 3
+
+bench-plan: all
+	@bench/plan.py --cairn build/cairn
 
 bench-cycles: all
 	@ninja -C build bench/cycles_bench

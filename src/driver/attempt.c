@@ -135,6 +135,7 @@ void attempt_judge(struct attempt *a) {
   const struct loaded *l = a->variant->loaded;
   outcome->result = &a->result;
   outcome->search = &a->search;
+  a->search.fairness = plan->search.fairness; /* what holds on all runs holds on these */
   if (l->model != NULL) {
     a->n_merged = l->model->n_merged;
     a->n_cleared = l->model->n_cleared;

@@ -18,6 +18,7 @@ struct attempt {
   enum plan_stage stage;
   struct variant *variant; /* that is searched */
   struct search_options search;
+  bool drops_fairness; /* the search ignores the fairness that was asked for */
   /* From attempt_open() on. */
   struct system system;
   struct search_result result;

@@ -1,7 +1,8 @@
 /* job.c - makes one search for a task, and keeps what it found. See job.h.
  *
  * A search starts again if its model has to be compiled in another way: with more process
- * slots, with a pilot's observations, or without statement merging.
+ * slots, with a pilot's observations, or without statement merging. So does one that has found
+ * a cycle while it ignored fairness.
  */
 #include "driver/job.h"
 
@@ -140,6 +141,11 @@ static void choose_methods(struct job *job, const struct job_request *request,
     const struct loaded *l = a->variant->loaded;
     search->reduce.automatic = true;
     search->reduce.kind = l->ts->shape->control == NULL ? NULL : task->reductions.kind;
+    if (task->reductions.drops_fairness && (a->stage == PLAN_PROBE || task->effort.has_cycle))
+      search->reduce.kind = NULL;
+    a->drops_fairness = task->reductions.drops_fairness && search->reduce.kind != NULL;
+    search->fairness = a->drops_fairness ? SEARCH_UNFAIR : search->fairness;
+    search->as_found = a->drops_fairness;
     search->shortens = search->reduce.kind != NULL;
     a->outcome.reduce = "auto";
   }
@@ -314,10 +320,14 @@ static void add_totals(struct outcome_totals *totals, const struct search_result
   totals->search_seconds += result->figures.seconds;
 }
 
-/* True if the search has to start again in another variant, which is then chosen. */
+/* True if the search has to start again in another way, which is then chosen. */
 static bool starts_again(struct job *job, struct attempt *a, bool counts) {
   const struct loaded *l = a->variant->loaded;
-  if (counts && judge_merging(l, &a->search, &a->result))
+  const enum search_error_kind error = a->result.error.kind;
+  if (a->drops_fairness && (error == SEARCH_ACCEPTANCE || error == SEARCH_NONPROGRESS ||
+                            (error != SEARCH_NO_ERROR && a->search.keep_going)))
+    job->task[a->task - job->plan->task].effort.has_cycle = true;
+  else if (counts && judge_merging(l, &a->search, &a->result))
     job->is_unmerged = true;
   else if (counts)
     return false;

@@ -17,6 +17,7 @@ struct job_effort {
   uint64_t first;          /* of its first search, if that was cut short; else 0 */
   uint64_t turn;           /* the allowance of its last turn */
   uint64_t probes, probed; /* their number, and their work */
+  uint64_t has_cycle;      /* 1: a search that ignored fairness has found a cycle */
   uint64_t pause;          /* when its main search pauses next */
 };
 

@@ -3,6 +3,9 @@
  * A task begins with a plain search of a limited number of states, which gives small models
  * exact counts and shortest counterexamples. Then it starts again with every sound reduction,
  * and depth-first probes run in the pauses of that search. See docs/methods/plan.md.
+ *
+ * Partial order reduction does not preserve fairness. But a property that holds on all runs
+ * holds on the fair ones, so the reduced search ignores fairness until it finds a cycle.
  */
 #include "driver/stages.h"
 
@@ -39,6 +42,8 @@ bool stages_apply(const struct options *o, const struct loaded *l) {
 }
 
 /* ---- reductions ------------------------------------------------------------------------- */
+
+static const char fairness[] = "--fairness";
 
 static struct span first_c_text(const struct ir_embedded *c) {
   if (c->pieces.n > 0)
@@ -82,7 +87,7 @@ static struct plan_obstacle find_obstacle(const struct plan *p, const struct cla
                     is_fair ? "--fairness and enabled() or pc_value()"
                             : "enabled() or pc_value()",
                     m->status_use);
-  return is_fair ? obstacle(PLAN_POR, "--fairness", nowhere) : (struct plan_obstacle){0};
+  return is_fair ? obstacle(PLAN_POR, fairness, nowhere) : (struct plan_obstacle){0};
 }
 
 struct stages_reductions stages_reductions(struct plan *p, const struct plan_task *task) {
@@ -95,6 +100,7 @@ struct stages_reductions stages_reductions(struct plan *p, const struct plan_tas
   struct search_options search = p->search;
   struct rules_case judged = p->methods.judged;
   judged.search = &search;
+  search.fairness = SEARCH_UNFAIR;
   search.reduce.kind = reducing_automatic();
   reducing_choose(&chosen, &search, &judged);
   found.obstacle =
@@ -106,7 +112,8 @@ struct stages_reductions stages_reductions(struct plan *p, const struct plan_tas
   const unsigned off = found.obstacle.reductions;
   found.of_model = chosen.reductions & ~((off & PLAN_MERGE ? (unsigned)IR_MERGE : 0u) |
                                          (off & PLAN_DEAD ? (unsigned)IR_DEAD : 0u));
-  found.kind = off & PLAN_POR ? NULL : search.reduce.kind;
+  found.drops_fairness = found.obstacle.cause == fairness && search.reduce.kind != NULL;
+  found.kind = (off & PLAN_POR) && !found.drops_fairness ? NULL : search.reduce.kind;
   return found;
 }
 

@@ -10,6 +10,7 @@
 struct stages_reductions {
   unsigned of_model;                 /* enum ir_reduction */
   const struct reduction_kind *kind; /* partial order reduction, or NULL */
+  bool drops_fairness;               /* that one is sound only if all runs count */
   struct plan_obstacle obstacle;     /* why there are no more; `cause` NULL: there is none */
 };
 

@@ -103,7 +103,7 @@ static void report_plan(struct summary *s, const struct job *job) {
       continue;
     if (job->violation == NULL && b->result.work > a->result.work)
       a = b;
-    if (task->reductions.obstacle.reductions != 0)
+    if (task->reductions.obstacle.reductions != 0 && !b->drops_fairness)
       add_obstacle(report, list, &task->reductions.obstacle);
   }
   if (job->is_unreduced)

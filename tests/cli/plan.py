@@ -110,13 +110,24 @@ def check_what_switches_a_reduction_off_is_named(t):
             ("active proctype Q() { c_code { now.g = 1; } }", ["--allow-c"], every, "embedded C", 6),
             ("ltl p { [] X (g == 0) && X X (g < 9) }", [], steps, "X in ltl p", 6),
             ("never { g == 0; g == 0; do :: g == 0 od }", [], steps, "step counting possible in never claim never_0",
-             6),
-            ("ltl p { [] <> (g == 0) }", ["--fairness", "weak"], ["por"], "--fairness", None)):
+             6)):
         t.file("m.pml", LOOSE + text)
         words = ["m.pml", "--plan-after", "5", *words]
-        expected = {"reductions": reductions, "cause": cause, "file": line and "m.pml", "line": line}
+        expected = {"reductions": reductions, "cause": cause, "file": "m.pml", "line": line}
         assert t.check(*words)["plan"]["disabled"] == [expected], text
-        assert f"because of {cause}" + (f" (m.pml:{line})" if line else "") in t.run("check", *words).stdout
+        assert f"because of {cause} (m.pml:{line})" in t.run("check", *words).stdout
+
+
+def check_fairness_costs_the_reduction_only_where_it_matters(t):
+    t.file("m.pml", LOOSE + "active proctype Q() { do :: g = g od } active proctype R() { g = 1 }")
+    words = ["m.pml", "--fairness", "weak", "--plan-after", "5", "--ltl"]
+    always = t.check(*words, "[] <> (g < 2)")
+    assert "por" in always["plan"]["reductions"] and always["plan"]["disabled"] == [] and always["fairness"] == "weak"
+    fair = t.check(*words, "<> (g == 1)")
+    assert fair["claims"][0]["stored"] >= 64 and fair["fairness"] == "weak"
+    assert {"reductions": ["por"], "cause": "--fairness", "file": None, "line": None} in fair["plan"]["disabled"]
+    t.check("m.pml", "--ltl", "<> (g == 1)", status=1)
+    assert t.check(*words, "[] <> (g == 0)", status=1)["cycle"]["excluded_by"] is None
 
 
 def check_a_claim_that_counts_steps_leaves_the_others_reduced(t):

@@ -1,0 +1,129 @@
+#!/usr/bin/env python3
+"""Whole commands: `cairn check` without options, compared with `spin -run -O2` and with Cairn's manual choices.
+
+    bench/plan.py [--cairn PROGRAM] [--seconds N] [--only-plan] [--tsv FILE] [MODEL...]
+
+Every command starts with an empty compiler cache and is timed by the wall clock, once. Spin gets a depth limit that
+is large enough. The manual choices are --plan none, --reduce auto and --order dfs; each is
+stopped once it cannot be the fastest. A verdict that differs between the tools fails the benchmark.
+The models are under $CAIRN_SHARED/models/promela.
+"""
+import argparse
+import os
+import re
+import shutil
+import signal
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+from pathlib import Path
+from typing import NamedTuple
+
+SHARED = Path(os.environ.get("CAIRN_SHARED", Path(__file__).resolve().parents[2] / "shared"))
+MANUAL = (["--reduce", "auto"], ["--order", "dfs"], ["--plan", "none"])
+# What is asked: the options of Cairn and of Spin.
+SAFETY = (["--claim", "none"], ["-DNOCLAIM", "-DSAFETY"])
+NO_ENDS = (["--claim", "none", "--no-deadlock"], ["-DNOCLAIM", "-DSAFETY", "-E"])
+
+
+class Case(NamedTuple):
+    file: str
+    name: str
+    asked: tuple[list[str], list[str]]
+    depth: int = 2000000
+
+
+def ltl(file: str, claim: str, fair: bool = False) -> Case:
+    cairn, spin = (["--fairness", "weak"], ["-f", "-DNFAIR=5"]) if fair else ([], [])
+    return Case(file, claim + (", fair" if fair else ""), (["--claim", claim, *cairn], ["-a", "-ltl", claim, *spin]))
+
+
+CASES = [
+    *(Case(file, "safety", SAFETY) for file in (
+        "beem/iprotocol.3.pm", "beem/iprotocol.4.pm", "beem/szymanski.3.pm", "beem/peterson.4.pm", "beem/at.4.pm",
+        "beem/frogs.3.pm", "case-studies/Tests/peterson4", "case-studies/brp/brp.prm",
+        "case-studies/i-protocol/code/spin/i2", "case-studies/phils/philo.pml",
+        "case-studies/sumo/bench-01-average.sumo", "field/distributed-algos/ricarts.pml", "field/learning/elevator.pml",
+        "field/noc-request-response/request_response_virtual_networks.pml", "field/perfbook/qrcu.spin",
+        "spin-book/leader-n7.pml", "spin/LTL/pftp.pml", "spin/sort.pml")),
+    *(Case(file, "assertions", NO_ENDS) for file in ("beem/brp.3.pm", "beem/firewire_link.7.pm")),
+    ltl("spin/LTL/leader.pml", "p1"), ltl("spin/LTL/leader.pml", "p1", fair=True),
+    ltl("spin/LTL/pftp.pml", "p3"), ltl("spin/LTL/pftp.pml", "p2", fair=True),
+    ltl("field/learning/elevator.pml", "no_hunger_w1"), ltl("field/learning/elevator.pml", "no_hunger_w1", fair=True),
+]
+
+
+def timed(command: list[str], model: Path, limit: float) -> tuple[float, int | None, str]:
+    """Seconds, exit status (None: stopped at the limit) and output, in a copy of the model's folder."""
+    with tempfile.TemporaryDirectory() as folder:
+        shutil.copytree(model.parent, folder, dirs_exist_ok=True)
+        began = time.monotonic()
+        with subprocess.Popen([*command, model.name], cwd=folder, text=True, errors="replace",
+                              env={**os.environ, "XDG_CACHE_HOME": folder}, start_new_session=True,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as process:
+            try:
+                output = process.communicate(timeout=limit)[0]
+            except subprocess.TimeoutExpired:
+                os.killpg(process.pid, signal.SIGKILL)
+                return limit, None, ""
+        return time.monotonic() - began, process.returncode, output
+
+
+def spin_status(output: str) -> int | None:
+    """As Cairn's: 0 verified, 1 violated; None if the search was not complete."""
+    errors = re.search(r"errors: (\d+)", output)
+    if errors is not None and errors[1] != "0":
+        return 1
+    return None if errors is None or re.search("depth too small|out of memory|not completed", output) else 0
+
+
+def measure(args: argparse.Namespace, case: Case) -> tuple[float, float, float]:
+    """The seconds of the plan, of Spin and of the best manual choice."""
+    model = (SHARED / "models/promela" / case.file).resolve()
+    check = [str(Path(args.cairn).resolve()), "check", *case.asked[0]]
+    plan, status, output = timed(check, model, args.seconds)
+    if status not in (0, 1):
+        sys.exit(f"{case.file}, {case.name}: no verdict\n{output}")
+    if args.only_plan:
+        return plan, plan, plan
+    spin, ended, output = timed(["spin", "-run", "-O2", f"-m{case.depth}", *case.asked[1]], model, args.seconds)
+    if ended is not None and spin_status(output) != status:
+        sys.exit(f"{case.file}, {case.name}: Cairn's status is {status}, but Spin says\n{output}")
+    best = args.seconds
+    for options in MANUAL:
+        seconds, ended, _ = timed(check + options, model, best)
+        best = seconds if ended == status else best
+    return plan, spin, best
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--cairn", default="build/cairn")
+    parser.add_argument("--seconds", type=float, default=120, help="limit of one command")
+    parser.add_argument("--only-plan", action="store_true", help="run neither Spin nor the manual choices")
+    parser.add_argument("--tsv", type=Path)
+    parser.add_argument("models", nargs="*")
+    args = parser.parse_args()
+    if not (SHARED / "models/promela").is_dir() or shutil.which("spin") is None:
+        sys.exit("this benchmark needs Spin, and the public models in $CAIRN_SHARED (see docs/benchmarks/README.md)")
+    lines, rows = ["model\tproperty\tplan_s\tspin_s\tbest_manual_s\tspeedup"], []
+    print(lines[0])
+    for case in CASES:
+        if any(name in case.file for name in args.models or [""]):
+            plan, spin, best = measure(args, case)
+            rows.append((plan, spin, best))
+            lines.append(f"{case.file}\t{case.name}\t{plan:.2f}\t{spin:.2f}\t{best:.2f}\t{spin / plan:.1f}")
+            print(lines[-1], flush=True)
+    if not rows:
+        sys.exit("no model has such a name")
+    if args.tsv is not None:
+        args.tsv.write_text("\n".join(lines) + "\n")
+    print(f"{statistics.geometric_mean(spin / plan for plan, spin, _ in rows):.1f} times as fast as Spin; "
+          f"slower on {sum(plan > spin for plan, spin, _ in rows)} of {len(rows)}; "
+          f"{sum(plan > 1.5 * best + 0.3 for plan, _, best in rows)} above 1.5 times the best manual choice plus 0.3 s")
+
+
+if __name__ == "__main__":
+    main()
