@@ -186,8 +186,6 @@ def main():
     parser.add_argument("models", nargs="*", help="all, the small ones first")
     args = parser.parse_args()
     rows = read_paper(2)
-    if rows is None:
-        return
     paper = {(r["model"], r["CR"]): r for r in rows if r["states"] != "-"}
     sizes = {m: int(r["states"]) for (m, _), r in paper.items()}
     cells = {}

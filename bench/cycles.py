@@ -31,6 +31,7 @@ import subprocess
 import sys
 import tempfile
 
+import public
 from run import ROOT, SHARED, machine
 
 MODELS = os.path.join(SHARED, "models", "promela")
@@ -318,9 +319,8 @@ def main():
     parser.add_argument("models", nargs="*")
     args = parser.parse_args()
     args.cairn, args.bench = os.path.abspath(args.cairn), os.path.abspath(args.bench)
-    if not os.path.isdir(MODELS) or not shutil.which("spin"):
-        print("SKIP bench: no models in %s (set CAIRN_SHARED), or no spin" % SHARED)
-        return 0
+    public.require()
+    public.require_spin()
     results = {"speed": [], "lasso": []}
     if args.json and os.path.exists(args.json):
         with open(args.json, encoding="utf-8") as f:

@@ -101,8 +101,7 @@ def main():
     args = parser.parse_args()
     args.cairn = str(Path(args.cairn).resolve())
     if not Path(args.models).is_dir():
-        print(f"skipped: there are no models in {args.models} (CAIRN_SHARED)")
-        return 0
+        raise SystemExit(f"error: there are no models in {args.models}: see docs/benchmarks/README.md")
     pairs = [(name, int(states)) for name, states in (word.split("=") for word in args.model)]
     if args.advice:
         with tempfile.TemporaryDirectory() as folder:

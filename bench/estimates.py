@@ -23,6 +23,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 sys.path.insert(0, os.path.join(ROOT, "tests"))
+import public  # noqa: E402
 from reference import SHARED, read_table  # noqa: E402
 
 EXACT = ["full", "tree", "collapse", "automaton", "comback"]
@@ -122,6 +123,8 @@ def main():
     parser.add_argument("paths", nargs="*")
     args = parser.parse_args()
     args.cairn = os.path.abspath(args.cairn)
+    if not args.paths:
+        public.require("reference")
     models = [[os.path.abspath(p)] for p in args.paths] or choose(args.models)
     with ThreadPoolExecutor(args.jobs) as pool:
         results = [(m, r) for m, r in zip(models, pool.map(lambda m: measure(args, m), models)) if r is not None]

@@ -24,6 +24,7 @@ import tempfile
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 sys.path.insert(0, os.path.join(ROOT, "tests"))
+import public  # noqa: E402
 from reference import SHARED  # noqa: E402
 
 WAYS = ["none", "por"]
@@ -118,6 +119,8 @@ def main():
     lines = ["| model | states | %s, none | `por` | times | states with less |" % unit, "| --- | --- | ---: | ---: | ---: | ---: |"]
     for name in args.models:
         model = name if os.path.exists(name) else os.path.join(SHARED, "models", "dve", name + ".dve")
+        if not os.path.exists(model):
+            public.require(os.path.join("models", "dve", name + ".dve"))
         found = measure(args, model)
         if found is None:
             print("%s: too few states" % name, flush=True)

@@ -21,7 +21,8 @@ import time
 from pathlib import Path
 from typing import NamedTuple
 
-SHARED = Path(os.environ.get("CAIRN_SHARED", Path(__file__).resolve().parents[2] / "shared"))
+import public
+
 MANUAL = (["--reduce", "auto"], ["--order", "dfs"], ["--plan", "none"])
 # What is asked: the options of Cairn and of Spin.
 SAFETY = (["--claim", "none"], ["-DNOCLAIM", "-DSAFETY"])
@@ -81,7 +82,7 @@ def spin_status(output: str) -> int | None:
 
 def measure(args: argparse.Namespace, case: Case) -> tuple[float, float, float]:
     """The seconds of the plan, of Spin and of the best manual choice."""
-    model = (SHARED / "models/promela" / case.file).resolve()
+    model = (public.SHARED / "models/promela" / case.file).resolve()
     check = [str(Path(args.cairn).resolve()), "check", *case.asked[0]]
     plan, status, output = timed(check, model, args.seconds)
     if status not in (0, 1):
@@ -106,8 +107,8 @@ def main() -> None:
     parser.add_argument("--tsv", type=Path)
     parser.add_argument("models", nargs="*")
     args = parser.parse_args()
-    if not (SHARED / "models/promela").is_dir() or shutil.which("spin") is None:
-        sys.exit("this benchmark needs Spin, and the public models in $CAIRN_SHARED (see docs/benchmarks/README.md)")
+    public.require("models/promela")
+    public.require_spin()
     lines, rows = ["model\tproperty\tplan_s\tspin_s\tbest_manual_s\tspeedup"], []
     print(lines[0])
     for case in CASES:

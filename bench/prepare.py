@@ -25,6 +25,7 @@ import sys
 import tempfile
 import time
 
+import public
 from run import ROOT, SHARED
 
 SECONDS, MIB = 1.0, 50.0
@@ -158,9 +159,7 @@ def all_models(paths, own, scratch):
     yield from own_models(scratch)
     if own:
         return
-    if not os.path.isdir(os.path.join(SHARED, "models")):
-        print("SKIP: no models in %s (set CAIRN_SHARED)" % SHARED)
-        return
+    public.require()
     for language in ("dve", "promela"):
         yield from models_under(os.path.join(SHARED, "models", language),
                                 stored_defines() if language == "promela" else {})

@@ -31,6 +31,7 @@ import sys
 import tempfile
 import time
 
+import public
 from run import ROOT, SHARED, machine
 
 MODELS = os.path.join(SHARED, "models", "promela")
@@ -290,12 +291,8 @@ def main():
     parser.add_argument("models", nargs="*")
     args = parser.parse_args()
     args.cairn, args.models = os.path.abspath(args.cairn), args.models or list(SUITE)
-    if not os.path.isdir(MODELS):
-        print("SKIP bench: no models in %s (set CAIRN_SHARED)" % SHARED)
-        return 0
-    if not shutil.which("spin"):
-        print("SKIP bench: spin is not installed")
-        return 0
+    public.require()
+    public.require_spin()
     results = {"machine": machine(), "date": str(datetime.date.today()), "search": [], "verdict": []}
     if args.json and os.path.exists(args.json):
         with open(args.json, encoding="utf-8") as f:

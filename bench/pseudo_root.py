@@ -22,6 +22,7 @@ import time
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(__file__))), "tests", "soundness"))
 import models as reference  # noqa: E402
+import public  # noqa: E402
 from reference import ROOT, SHARED  # noqa: E402
 
 PLAIN = ["--property", "safety", "--compiler", "tcc"]
@@ -104,9 +105,7 @@ def main():
     args = parser.parse_args()
     args.cairn = os.path.abspath(args.cairn)
     args.dve, args.promela = (-1, args.dve) if args.promela else (args.dve, -1)
-    if not os.path.isdir(SHARED):
-        print("skipped: no models at " + SHARED)
-        return
+    public.require()
     found = [f for f in reference.models(args) if f[2] >= args.least]
     n = min(args.count, len(found))
     chosen = [found[i * len(found) // n] for i in range(n)]

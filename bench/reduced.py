@@ -32,6 +32,7 @@ from statistics import geometric_mean as mean
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 sys.path.insert(0, os.path.join(ROOT, "tests"))
+import public  # noqa: E402
 from reference import SHARED, read_table  # noqa: E402
 
 WAYS = ["none", "por", "por:always", "merge,dead", "auto"]
@@ -170,9 +171,7 @@ def main():
     parser.add_argument("--markdown")
     parser.add_argument("--pan", action="store_true")
     args = parser.parse_args()
-    if not os.path.isdir(os.path.join(SHARED, "reference")):
-        print("SKIPPED: there is no %s (set CAIRN_SHARED)" % SHARED)
-        return 77
+    public.require("reference")
     known, rows, wrong = {}, {}, []
     if args.json and os.path.exists(args.json):
         with open(args.json, encoding="utf-8") as f:

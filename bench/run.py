@@ -8,7 +8,8 @@ Each model runs N times per order, one after the other, and the median counts.
 Events per second are those of the search alone, as cairn reports them; parsing
 and compiling are shown apart. The first run of a model fills the cache of
 compiled models, so that the others start with compiled code.
-The models are in the folder CAIRN_SHARED (default ../shared beside the sources).
+The models are in the folder CAIRN_SHARED (default ../shared beside the sources). Without it,
+models are generated: forks-N and schedulers-N, as models/automata.py prints them.
 """
 import argparse
 import datetime
@@ -18,11 +19,26 @@ import platform
 import statistics
 import subprocess
 import sys
+import tempfile
+
+import public
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 SHARED = os.environ.get("CAIRN_SHARED", os.path.join(ROOT, "..", "shared"))
 TWELVE = ["at.4", "bakery.6", "lamport.6", "szymanski.4", "firewire_tree.5", "phils.6",
           "telephony.3", "iprotocol.4", "brp.4", "elevator2.3", "needham.4", "fischer.6"]
+GENERATED = ["forks-7", "forks-8", "schedulers-15", "schedulers-17"]
+
+
+def path_of(args, model):
+    kind, _, size = model.rpartition("-")
+    if kind not in ("forks", "schedulers"):
+        public.require(os.path.join("models", "dve", model + ".dve"))
+        return os.path.join(SHARED, "models", "dve", model + ".dve")
+    path = os.path.join(args.folder.name, model + ".dve")
+    with open(path, "w", encoding="utf-8") as f:
+        subprocess.run([sys.executable, os.path.join(ROOT, "models", "automata.py"), kind, size], stdout=f, check=True)
+    return path
 
 
 def machine():
@@ -39,7 +55,7 @@ def machine():
 
 
 def run_once(args, model, order):
-    path = os.path.join(SHARED, "models", "dve", model + ".dve")
+    path = path_of(args, model)
     p = subprocess.run([args.cairn, "check", path, "--order", order, "--compiler", args.compiler,
                         "--store", "full", "--json", "-", "--trail", os.devnull, *args.option],
                        capture_output=True, text=True, timeout=1800)
@@ -91,10 +107,11 @@ def main():
     parser.add_argument("--json")
     parser.add_argument("models", nargs="*")
     args = parser.parse_args()
-    args.orders, args.models = args.orders.split(","), args.models or TWELVE
-    if not os.path.isdir(os.path.join(SHARED, "models")):
-        print("SKIP bench: no models in %s (set CAIRN_SHARED)" % SHARED)
-        return 0
+    args.orders, args.folder = args.orders.split(","), tempfile.TemporaryDirectory()
+    if not args.models and not os.path.isdir(os.path.join(SHARED, "models")):
+        print("note: no public models in %s, so generated ones are used" % SHARED, file=sys.stderr)
+        args.models = GENERATED
+    args.models = args.models or TWELVE
     results = []
     for model in args.models:
         for order in args.orders:

@@ -81,8 +81,6 @@ def main():
     parser.add_argument("models", nargs="*", help="all, the small ones first")
     args = parser.parse_args()
     paper = read_paper(3)
-    if paper is None:
-        return
     sizes = {r["model"]: STATES.get(r["model"], int(r["states"])) for r in paper}
     lines = ["| model | level | S | V | P | L | S with caching | V |", "|---|---|---:|---:|---:|---:|---:|---:|"]
     print(lines[0], flush=True)

@@ -11,6 +11,8 @@ import shlex
 import subprocess
 import sys
 
+import public
+
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 SHARED = os.environ.get("CAIRN_SHARED", os.path.join(ROOT, "..", "shared"))
 SHOW = {"visited": "states.visited", "stored": "states.peak_stored", "tree": "states.peak_tree",
@@ -19,11 +21,9 @@ SHOW = {"visited": "states.visited", "stored": "states.peak_stored", "tree": "st
 
 
 def read_paper(number):
-    """The rows of a table of the paper, or None where the tables are missing."""
+    """The rows of a table of the paper."""
     path = os.path.join(SHARED, "reference", "seed-tables", "002-caching-table%d.tsv" % number)
-    if not os.path.exists(path):
-        print("SKIP: no reference tables in %s (set CAIRN_SHARED)" % SHARED)
-        return None
+    public.require(os.path.relpath(path, SHARED))
     with open(path, encoding="utf-8") as f:
         return list(csv.DictReader((line for line in f if not line.startswith("#")), delimiter="\t"))
 
