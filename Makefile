@@ -18,7 +18,7 @@
 #   make mutants    do the tests notice small wrong changes of the program? (hours)
 #   make estimates  what stores are estimated to take, beside what they do
 #   make truth      what lossy stores print against what they omit; 5,000 random combinations of options
-#   make bench      speed on twelve models
+#   make bench      speed on twelve public models, or on generated ones
 #   make bench-stores   every store beside Spin's, on the model of Spin's chapter on them
 #   make bench-rate     whether a store gets slower as it fills, up to 50 million states
 #   make bench-caching  the smallest caches beside the paper's, 25 models (hours); goes on where it was interrupted
@@ -35,6 +35,8 @@
 
 PREFIX ?= /usr/local
 FUZZ_SECONDS ?= 30
+# Warnings are errors in CI, but not for a user, whose compiler may know new ones.
+STRICT = $(if $(CI),--werror)
 SANITIZED_TESTS = tools/check.py build-sanitize --no-suite structure --no-suite lint --no-suite counts --timeout-multiplier 5
 
 .PHONY: all try walk check check-all lint lint-base estimates checkpoint counts promela nets soundness models mutants budget truth bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-promela bench-plan bench-cycles sanitize fuzz install uninstall deb clean setup setup-build
@@ -44,7 +46,7 @@ all: build/build.ninja
 
 build/build.ninja:
 	@command -v meson >/dev/null || { echo "Meson is missing: run scripts/setup first." >&2; exit 1; }
-	@meson setup build --prefix=$(PREFIX)
+	@meson setup build --prefix=$(PREFIX) $(STRICT)
 
 setup-build:
 	@scripts/setup build
@@ -63,7 +65,7 @@ try: setup-build
 	@build/cairn check models/mutex-wrong.dve; test $$? -eq 1
 
 check: setup
-	@test -f build/build.ninja || meson setup build --prefix=$(PREFIX)
+	@test -f build/build.ninja || meson setup build --prefix=$(PREFIX) $(STRICT)
 	@tools/check.py build --no-suite long
 
 check-all: setup
@@ -170,6 +172,7 @@ bench-cycles: all
 # What it measured before is not measured again: RESULTS is kept.
 RESULTS ?= build/chapter.jsonl
 bench-stores: all
+	@bench/public.py
 	@build/cairn bench bench/suites/chapter.tsv --results $(RESULTS) --table md \
 	  --chart build/chapter.svg
 
@@ -179,7 +182,7 @@ bench-rate: all
 
 # clang, so that both compilers see the code every time. Fuzzing takes the same build.
 build-sanitize/build.ninja:
-	@CC=clang meson setup build-sanitize -Dfuzz=true --buildtype=debugoptimized -Db_sanitize=address,undefined \
+	@CC=clang meson setup build-sanitize --werror -Dfuzz=true --buildtype=debugoptimized -Db_sanitize=address,undefined \
 	  -Db_lundef=false
 
 sanitize: setup build-sanitize/build.ninja
@@ -202,6 +205,7 @@ install: build/build.ninja
 
 uninstall:
 	@rm -f $(foreach file,$(INSTALLED),"$(DESTDIR)$(abspath $(PREFIX))/$(file)")
+	@rm -rf "$(DESTDIR)$(abspath $(PREFIX))/share/doc/cairn"
 
 deb: build/build.ninja
 	@scripts/deb

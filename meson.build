@@ -2,8 +2,7 @@ project('cairn', 'c',
   version: '0.1.0',
   license: 'MIT',
   meson_version: '>=1.0.0',
-  default_options: ['c_std=gnu17', 'buildtype=release', 'warning_level=2', 'b_ndebug=if-release',
-                    'werror=true'])
+  default_options: ['c_std=gnu17', 'buildtype=release', 'warning_level=2', 'b_ndebug=if-release'])
 
 cc = meson.get_compiler('c')
 add_project_arguments(cc.get_supported_arguments(
@@ -58,6 +57,10 @@ cairn = executable('cairn', 'src/cli/main.c', c_args: version_flag, include_dire
   link_with: program_parts,
   dependencies: external, install: true)
 
+install_data('README.md', 'LICENSE', 'NOTICE', install_dir: get_option('datadir') / 'doc/cairn')
+install_subdir('docs', install_dir: get_option('datadir') / 'doc/cairn')
+install_subdir('models', install_dir: get_option('datadir') / 'doc/cairn', exclude_directories: '__pycache__')
+install_subdir('examples', install_dir: get_option('datadir') / 'doc/cairn')
 install_headers('include/cairn/cairn.h', 'include/cairn/model.h', subdir: 'cairn')
 
 # Cairn as a library: the same object files. Only what cairn.h promises can be seen from outside.

@@ -14,6 +14,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#ifdef __GLIBC__
 /* Whether a person reads what goes to standard output, and not a program. */
 static bool is_for_people(const struct options *o) {
   static const enum option files[] = {OPTION_JSON, OPTION_SVG, OPTION_HTML};
@@ -39,6 +40,13 @@ static void fit_terminal(const struct options *o) {
   if (folded != NULL)
     stderr = folded;
 }
+#else
+/* Only glibc lets a program replace its standard streams; elsewhere the terminal wraps lines.
+ */
+static void fit_terminal(const struct options *o) {
+  (void)o;
+}
+#endif
 
 static int run_command(const struct options *o) {
   switch (o->command) {

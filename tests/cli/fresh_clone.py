@@ -79,6 +79,27 @@ def walk(w):
     w.expect("make deb", status == 0 and len(packages) == 1, shown)
     status, shown = w.run("dpkg-deb", "--contents", str(packages[0])) if packages else (1, "")
     w.expect("the package has the program", status == 0 and "./usr/bin/cairn" in shown and "./usr/share/man/man1/cairn.1.gz" in shown, shown)
+    if packages:
+        use_package(w, packages[0])
+
+
+def use_package(w, package):
+    """Unpacked outside the clone, with no compiler on the PATH, and without privileges."""
+    status, shown = w.run("dpkg-deb", "--field", str(package), "Depends")
+    w.expect("dependencies have versions", status == 0 and "libc6 (>= " in shown and "tcc (>= " in shown, shown)
+    root = w.folder / "package"
+    w.run("dpkg-deb", "--extract", str(package), str(root))
+    doc = root / "usr" / "share" / "doc" / "cairn"
+    w.expect("the package has the manual", (doc / "docs" / "guide" / "tutorial.md").is_file())
+    w.expect("and the notice of libtcc", "Lesser General Public License" in (doc / "copyright").read_text())
+    w.folder.chmod(0o755)
+    (root / "home").mkdir()
+    (root / "home").chmod(0o777)
+    for model, expected in (("mutex.pml", 0), ("peterson.dve", 0), ("philosophers.pnml", 0), ("frogs.c", 1)):
+        done = subprocess.run([root / "usr" / "bin" / "cairn", "check", doc / "models" / model], cwd=root / "home",
+                              env={"PATH": str(root / "home"), "HOME": str(root / "home")}, user=65534 if os.geteuid() == 0 else None,
+                              text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=600)
+        w.expect(f"the package checks {model}", done.returncode == expected, done.stdout)
 
 
 def main():

@@ -210,9 +210,15 @@ static xmlEntityPtr no_entity(void *context, const xmlChar *name) {
   return NULL;
 }
 
+#if LIBXML_VERSION >= 21200
+#define XML_REPORTED const xmlError
+#else
+#define XML_REPORTED xmlError
+#endif
+
 /* A sentence of libxml2, without its line end, as the one error. What libxml2 calls an internal
  * error of its own is text that it did not expect. */
-static void note_error(void *context, xmlErrorPtr error) {
+static void note_error(void *context, XML_REPORTED *error) {
   struct reader *r = context;
   if (r->failed || error->level < XML_ERR_ERROR)
     return;

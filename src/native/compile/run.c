@@ -20,7 +20,13 @@
 
 #define RUN_SLICE 0.01 /* seconds between two looks at the child */
 
-static void limit(__rlimit_resource_t what, uint64_t value) {
+#ifdef __GLIBC__
+#define RUN_RESOURCE __rlimit_resource_t
+#else
+#define RUN_RESOURCE int
+#endif
+
+static void limit(RUN_RESOURCE what, uint64_t value) {
   struct rlimit now;
   rlim_t wanted = (rlim_t)value;
   if (getrlimit(what, &now) != 0)

@@ -121,6 +121,8 @@ const char *users_sentence(struct arena *arena, const struct reason *why, uint32
   const char *text = why->text.at != NULL ? why->text.at : "the memory budget is exhausted";
   const char *error = strstr(text, "error: ");
   *line = 0;
+  if (strstr(text, "'stddef.h' not found") != NULL || strstr(text, "libtcc1.a") != NULL)
+    return arena_printf(arena, "%s (without a system compiler, install the package tcc)", text);
   if (strstr(text, "stdio.h") != NULL)
     return arena_printf(arena,
                         "%s (the headers of the C library are needed; Debian has them in the "
