@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""explain.py - counterexamples of five faulty models beside those of Spin and Rumur; writes docs/counterexamples.md.
+"""explain.py - writes docs/guide/counterexamples.md: five counterexamples of Cairn, Spin and Rumur.
 
-    explain.py --cairn BUILD/cairn [--page docs/counterexamples.md]
+    explain.py --cairn BUILD/cairn [--page docs/guide/counterexamples.md]
 
 Each model of bench/explain is there twice: as Promela, for Cairn and Spin, and in Murphi's language, for Rumur. Of what
 each tool prints the first ten lines that are not empty are shown, and what is in all of it is counted. A tool that is
@@ -94,7 +94,7 @@ ENDS = {
 
 
 def section(name, title, summary, texts):
-    page = [f"## {title}", "", f"{summary} [{name}.pml](../bench/explain/{name}.pml), [{name}.m](../bench/explain/{name}.m)", "", "Cairn:", ""]
+    page = [f"## {title}", "", f"{summary} [{name}.pml](../../bench/explain/{name}.pml), [{name}.m](../../bench/explain/{name}.m)", "", "Cairn:", ""]
     page += [f"    $ build/cairn check bench/explain/{name}.pml | grep . | head -10"]
     page += ["    " + line for line in first_lines(texts["Cairn"])]
     for tool in ("Spin", "Rumur"):
@@ -135,7 +135,7 @@ do what several statements do.
 def main():
     options = argparse.ArgumentParser()
     options.add_argument("--cairn", required=True)
-    options.add_argument("--page", default=str(ROOT / "docs" / "counterexamples.md"))
+    options.add_argument("--page", default=str(ROOT / "docs" / "guide" / "counterexamples.md"))
     options = options.parse_args()
     for tool in ("spin", "rumur", "cc"):
         if shutil.which(tool) is None:

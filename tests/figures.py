@@ -4,7 +4,7 @@
     from figures import complaints, ask
     for c in complaints(answer): …
 
-docs/json.md says what each key is; this file says how they hang together: a share is at
+docs/reference/json.md says what each key is; this file says how they hang together: a share is at
 most 1, every visited state was stored once, the levels add up to the states, a verdict
 without a reason is none. Nothing here depends on the model or knows the right numbers, so
 every test that reads the JSON can ask. A figure that contradicts another one is a failure,

@@ -1,6 +1,6 @@
 # Suites: unit (one program per module), models, counts and cli (the whole
 # program), structure (what the house looks like), lint (formatting, cppcheck, flake8, mypy).
-# A second suite limits where CI runs a test: `long` nowhere, `release` not under the sanitizers (docs/testing.md).
+# A second suite limits where CI runs a test: `long` nowhere, `release` not under the sanitizers (docs/internals/testing.md).
 # The higher `priority`, the earlier a test begins: the longest come first, so that none is left over at the end.
 # Under the sanitizers a test takes three to ten times as long, so those that draw at random, or go through
 # models by their number, take a part of `few` there: without sanitizers they take all, and the part still comes

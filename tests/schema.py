@@ -1,4 +1,4 @@
-"""The JSON of the program against docs/json-schema.json.
+"""The JSON of the program against docs/reference/json-schema.json.
 
 A validator of what that schema uses: type, enum, const, properties, required, additionalProperties, items,
 anyOf, minimum and references within the file. complaints(value, name) gives what is wrong, by paths.
@@ -7,7 +7,7 @@ anyOf, minimum and references within the file. complaints(value, name) gives wha
 import json
 from pathlib import Path
 
-SCHEMA = json.loads((Path(__file__).resolve().parent.parent / "docs" / "json-schema.json").read_text())
+SCHEMA = json.loads((Path(__file__).resolve().parent.parent / "docs" / "reference" / "json-schema.json").read_text())
 TYPES = {"object": dict, "array": list, "string": str, "boolean": bool, "null": type(None)}
 KNOWN = {"$ref", "type", "enum", "const", "properties", "required", "additionalProperties", "items", "anyOf", "minimum",
          "$schema", "$defs", "title", "description"}

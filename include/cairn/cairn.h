@@ -29,7 +29,8 @@
  *   - Texts that are handed out belong to the handle. They are valid until the next call that
  *     gives the same kind of text, and at most until the next cairn_run() or cairn_close().
  *     They are UTF-8 where the model is.
- *   - The figures of memory are those of the whole process where docs/json.md says so.
+ *   - The figures of memory are those of the whole process where docs/reference/json.md says
+ *     so.
  */
 #ifndef CAIRN_CAIRN_H
 #define CAIRN_CAIRN_H
@@ -131,8 +132,8 @@ CAIRN_EXPORT const char *cairn_messages(struct cairn *);
 /* The verdict in a line: "verified: no error in 20 states (exact)". */
 CAIRN_EXPORT const char *cairn_sentence(struct cairn *);
 
-/* What `cairn check` prints on standard output, and its JSON object (docs/json.md), which is
- * there for every verdict. NULL: there is no memory. */
+/* What `cairn check` prints on standard output, and its JSON object (docs/reference/json.md),
+ * which is there for every verdict. NULL: there is no memory. */
 CAIRN_EXPORT const char *cairn_report(struct cairn *);
 CAIRN_EXPORT const char *cairn_json(struct cairn *);
 

@@ -1,6 +1,6 @@
 /* suite.h - a suite file: what is to be measured, as it is written.
  *
- * Tab-separated cells; what a line means is said by its first cell. docs/bench.md
+ * Tab-separated cells; what a line means is said by its first cell. docs/reference/bench.md
  * describes the format. Here lines are cut, counted and checked by themselves; what the
  * variables in them stand for is a matter of plan.h.
  */

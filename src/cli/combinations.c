@@ -206,11 +206,11 @@ static void print_page(struct table *t, FILE *out) {
   fputs("# Which methods go together\n\n"
         "This page is printed by `cairn --combinations`, which tries every combination; the "
         "tests "
-        "compare the two.\nHow the methods work is in [orders.md](methods/orders.md), "
-        "[stores.md](methods/stores.md), "
-        "[caching.md](methods/caching.md),\n[sweep-line.md](methods/sweep-line.md), "
-        "[reductions.md](methods/reductions.md)\nand [cycles.md](methods/cycles.md). Where a "
-        "formula, a claim "
+        "compare the two.\nHow the methods work is in [orders.md](../methods/orders.md), "
+        "[stores.md](../methods/stores.md), "
+        "[caching.md](../methods/caching.md),\n[sweep-line.md](../methods/sweep-line.md), "
+        "[reductions.md](../methods/reductions.md)\nand [cycles.md](../methods/cycles.md). "
+        "Where a formula, a claim "
         "or labels ask for cycles, `--cycles` says how they are\nlooked for; `none` below is a "
         "search for none, as for the properties of states.\n",
         out);

@@ -1,4 +1,4 @@
-/* combinations.h - docs/combinations.md, made by trying everything. */
+/* combinations.h - docs/reference/combinations.md, made by trying everything. */
 #ifndef CAIRN_CLI_COMBINATIONS_H
 #define CAIRN_CLI_COMBINATIONS_H
 

@@ -109,7 +109,8 @@ int cairn_figure(struct cairn *c, const char *name, double *value) {
   json_read(json, strlen(json), look, &asked);
   library_leave(c);
   if (!asked.found)
-    return library_fail(c, "the run has no figure '%.60s': docs/json.md lists them", name);
+    return library_fail(c, "the run has no figure '%.60s': docs/reference/json.md lists them",
+                        name);
   *value = asked.value;
   return 0;
 }

@@ -1,9 +1,9 @@
 /* method_names.h - the values of those options that name methods, from the lists of their
  * kinds.
  *
- * Help, manual, completion, messages and docs/combinations.md name orders, stores, reductions
- * and ways to forget through here, so that a method that is listed with its seam is known
- * everywhere.
+ * Help, manual, completion, messages and docs/reference/combinations.md name orders, stores,
+ * reductions and ways to forget through here, so that a method that is listed with its seam is
+ * known everywhere.
  */
 #ifndef CAIRN_OPTIONS_METHOD_NAMES_H
 #define CAIRN_OPTIONS_METHOD_NAMES_H

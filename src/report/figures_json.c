@@ -1,7 +1,7 @@
 /* figures_json.c - a run as one JSON object.
  *
  * The keys of format 1 are fixed; where a run has nothing to say they are null.
- * docs/json.md describes them.
+ * docs/reference/json.md describes them.
  */
 #include "report/diagnostics.h"
 #include "report/json.h"

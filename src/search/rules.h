@@ -1,8 +1,9 @@
 /* rules.h - which parts of a search go together, and which do not.
  *
- * One table for the whole program: the command line, `cairn bench`, docs/combinations.md and
- * the tests take refusals and their sentences from here. A rule looks at traits of the kinds
- * and at options, not at names, so that a new method is judged by what it declares.
+ * One table for the whole program: the command line, `cairn bench`,
+ * docs/reference/combinations.md and the tests take refusals and their sentences from here. A
+ * rule looks at traits of the kinds and at options, not at names, so that a new method is
+ * judged by what it declares.
  */
 #ifndef CAIRN_SEARCH_RULES_H
 #define CAIRN_SEARCH_RULES_H

@@ -31,11 +31,11 @@ def check_json_keys(t):
 
 def check_json_page_names_every_key(t):
     t.file("m.dve", ROUND)
-    page = (Path(t.source) / "docs" / "json.md").read_text()
+    page = (Path(t.source) / "docs" / "reference" / "json.md").read_text()
     info = json.loads(t.run("info", "--json", "-", "m.dve").stdout)
     answer = t.check("m.dve")
     for key in [*answer, *answer["states"], *answer["memory"], *answer["seconds"], *info]:
-        assert re.search(rf"`[^`]*\b{key}[.`]", page), f"docs/json.md does not name {key}"
+        assert re.search(rf"`[^`]*\b{key}[.`]", page), f"docs/reference/json.md does not name {key}"
 
 
 def check_json_when_rejected(t):

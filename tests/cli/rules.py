@@ -3,7 +3,7 @@
 
     rules.py CAIRN SOURCE_ROOT
 
-`cairn --combinations` prints docs/combinations.md. Each rule there comes with options that break
+`cairn --combinations` prints docs/reference/combinations.md. Each rule there comes with options that break
 it and with the nearest ones that do not: both are run. The values that it lists are those that
 help, manual and completion know.
 """
@@ -33,8 +33,8 @@ def main():
         if not holds:
             failed.append(says)
 
-    check(page == (source / "docs/combinations.md").read_text(),
-          "docs/combinations.md is not up to date: cairn --combinations > docs/combinations.md")
+    check(page == (source / "docs/reference/combinations.md").read_text(),
+          "docs/reference/combinations.md is not up to date: cairn --combinations > docs/reference/combinations.md")
     found = RULE.findall(page)
     table = (source / "src/search/rules.c").read_text()
     rows = re.findall(r'^    \{"([a-z, ]+)", [a-z_]+,', table, re.MULTILINE)

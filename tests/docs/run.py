@@ -209,7 +209,7 @@ def check_models(checked, page, text):
 
 
 def check_keys(checked, page, text):
-    """docs/json.md has the keys of the object of a search, all of them and no others."""
+    """docs/reference/json.md has the keys of the object of a search, all of them and no others."""
     if Path(page).name != "json.md":
         return
     table, documented = text.split("## `cairn check`")[1].split("\n## ")[0], set()

@@ -200,7 +200,7 @@ def missing(cairn):
 
 
 def all_ways(cairn):
-    """The product, without what the program says it refuses: docs/combinations.md."""
+    """The product, without what the program says it refuses: docs/reference/combinations.md."""
     refused = refused_pairs(cairn)
     for order, store, reduce, forget in itertools.product(ORDERS, STORES, REDUCE, FORGET):
         values = {("order", order.split(":")[0]), ("store", store.split()[0].split(":")[0]),

@@ -15,7 +15,7 @@ The lines at the head of a model say what comes out:
 
 Spin is run for every N-th model (1), or not at all (0): what it says depends on nothing here.
 
-docs/promela.md has to name each model in its table, and no other ones.
+docs/reference/promela.md has to name each model in its table, and no other ones.
 """
 import argparse
 import json
@@ -31,7 +31,7 @@ sys.path.insert(0, HERE)
 import random_spin  # noqa: E402
 
 FOLDER = os.path.join(HERE, "differences")
-TABLE = os.path.join(HERE, "..", "..", "docs", "promela.md")
+TABLE = os.path.join(HERE, "..", "..", "docs", "reference", "promela.md")
 
 
 def read_head(path):
@@ -112,7 +112,7 @@ def main():
             told = set(re.findall(r"promela/differences/([\w-]+)\.pml\)", f.read()))
         for name in sorted(told ^ {n.removesuffix(".pml") for n in names}):
             failed += 1
-            print("FAIL %s is not both in differences/ and in docs/promela.md" % name)
+            print("FAIL %s is not both in differences/ and in docs/reference/promela.md" % name)
     print("%d passed, %d failed" % (len(names) - failed, failed))
     return 1 if failed or not names else 0
 

@@ -114,8 +114,8 @@ void print_warnings(const struct variants *variants, const struct loaded *search
     if (l->how.unrevised && l->model != NULL && l->model->is_revised)
       diag_warning(diag, (struct span){0},
                    "the search was resumed under the rules of the version that began it, which "
-                   "have been corrected for this model (docs/compatibility.md): check it "
-                   "afresh to apply them");
+                   "have been corrected for this model (docs/reference/compatibility.md): "
+                   "check it afresh to apply them");
     loaded_say(l, diag);
   } else {
     fputs("warning: no memory was left to show the warnings of this run\n", l->o->messages);

@@ -1,7 +1,7 @@
 /* language.c - Promela, the language of Spin, as one of the input languages.
  *
- * What is taken and where tools differ is said in docs/promela.md. The front half reads
- * text into a checked tree (promela.h), the back half lowers that to the checked model
+ * What is taken and where tools differ is said in docs/reference/promela.md. The front half
+ * reads text into a checked tree (promela.h), the back half lowers that to the checked model
  * (lower.h).
  */
 #include "lang/lang.h"

@@ -3,7 +3,7 @@
  * From statements to nodes (build.c), from nodes to where each step leads
  * (link.c), and from there to the edges of each location (edges.c). The
  * automaton is that of Spin's verifier, state by state, because the number of states of
- * a model depends on it: docs/promela.md says what that means for a model's author.
+ * a model depends on it: docs/reference/promela.md says what that means for a model's author.
  *
  *  kind    what                                          as a step
  *  STEP    a statement                                   what it does

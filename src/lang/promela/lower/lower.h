@@ -70,8 +70,8 @@ struct promela_lower {
   struct ir_variable *claim_count; /* see lower_claim_count(); NULL: not needed so far */
 };
 
-/* Called where revisions 0 and 1 of the rules differ for this model (docs/compatibility.md
- * lists the cases). Returns whether revision 1 applies. */
+/* Called where revisions 0 and 1 of the rules differ for this model
+ * (docs/reference/compatibility.md lists the cases). Returns whether revision 1 applies. */
 static inline bool lower_revised(struct promela_lower *l) {
   l->ir.is_revised = true;
   return !l->unrevised;

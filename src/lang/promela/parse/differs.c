@@ -1,7 +1,7 @@
 /* differs.c - statements of which Spin makes something else than its language reference says.
  *
  * Only where the difference can be seen in the text. What depends on the run is a model
- * error here, which says it itself; docs/promela.md lists all.
+ * error here, which says it itself; docs/reference/promela.md lists all.
  */
 #include "lang/promela/parse/parser.h"
 #include "lang/promela/parse/remark.h"
