@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""table.py - the table of docs/reference/ltl.md: automata of published formulas, ours beside Spin's.
+"""table.py - automata of published formulas compared with Spin's, for docs/benchmarks/cycles.md.
 
     table.py --sizes build/tests/ltl/sizes [--spin spin] [--seconds 60] [FORMULAS]
 
