@@ -196,8 +196,10 @@ static void print_rules(struct table *t, FILE *out) {
     judge_words(t->arena, rules[i].example, &judged);
     if (judged.about != NULL)
       rules_print(&rules[i], judged.about, sentence, sizeof sentence);
-    fprintf(out, "- %u. **%s**: %s.\n  Refused: `%s`. Instead: `%s`.\n", i + 1, rules[i].name,
-            sentence, rules[i].example, rules[i].way);
+    const char *way = rules[i].way;
+    fprintf(out, "- %u. **%s**: %s.\n  Refused: `%s`. Instead: %s.\n", i + 1, rules[i].name,
+            sentence, rules[i].example,
+            way[0] == '\0' ? "no option" : arena_printf(t->arena, "`%s`", way));
   }
 }
 

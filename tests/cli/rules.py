@@ -21,7 +21,8 @@ system async;
 """
 PROMELA = "byte x; active proctype P() { do :: x = (x + 1) % 5 od }\n"
 
-RULE = re.compile(r"^- \d+\. \*\*(.+)\*\*: (.+)\.\n  Refused: `(.*)`\. Instead: `(.*)`\.$", re.MULTILINE)
+RULE = re.compile(r"^- \d+\. \*\*(.+)\*\*: (.+)\.\n  Refused: `(.*)`\. Instead: (?:`(.+)`|no option)\.$",
+                  re.MULTILINE)
 
 
 def main():
