@@ -20,9 +20,9 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parent.parent
 MODELS = [
     ("lock", "A wrong lock", "Both processes look at a flag before either sets it."),
-    ("philosophers", "Philosophers", "Each takes the left fork first, and all are stuck."),
+    ("philosophers", "Philosophers", "Each takes the left fork first, and they deadlock."),
     ("buffer", "A buffer", "The writer's index is never taken modulo the size."),
-    ("counter", "A lost update", "Two processes add one, each by way of a copy."),
+    ("counter", "A lost update", "Two processes increment a counter through local copies."),
     ("handshake", "A handshake", "Both ask at once, and each waits for an answer that the other cannot give."),
 ]
 
@@ -94,13 +94,13 @@ ENDS = {
 
 
 def section(name, title, summary, texts):
-    page = [f"## {title}", "", f"{summary} [{name}.pml](../../bench/explain/{name}.pml), [{name}.m](../../bench/explain/{name}.m)", "", "Cairn:", ""]
+    page = [f"### {title}", "", f"{summary} [{name}.pml](../../bench/explain/{name}.pml), [{name}.m](../../bench/explain/{name}.m)", "", "Cairn:", ""]
     page += [f"    $ build/cairn check bench/explain/{name}.pml | grep . | head -10"]
     page += ["    " + line for line in first_lines(texts["Cairn"])]
     for tool in ("Spin", "Rumur"):
         page += ["", f"{tool}:", "", "```text"] + [line.replace("\t", "  ") for line in first_lines(texts[tool])] + ["```"]
     failed, causes = WHAT[name]
-    page += ["", "| | steps | lines | what failed, in line | what explains it, in line |", "|---|---|---|---|---|"]
+    page += ["", "| | steps | lines | line of the failure | line of the cause |", "|---|---|---|---|---|"]
     for (tool, text), cause in zip(texts.items(), causes):
         found = "-" if cause is None else line_of(text, cause)
         page.append(f"| {tool} | {steps(tool, text)} | {len(first_lines(text, 10000))} | {line_of(text, failed)} | {found} |")
@@ -110,24 +110,40 @@ def section(name, title, summary, texts):
     return page + [""]
 
 
-HEAD = """# Counterexamples beside other tools
+HEAD = """# Reading counterexamples
 
-Five small models with a mistake each, and what three model checkers print of it: the first ten lines that are not
-empty, and in which line of the whole there is what one looks for. Made by `bench/explain.py`; the outputs are those of the
-programs, Spin {spin} and Rumur {rumur}, unchanged but for empty lines and tabs.
+Each step of a counterexample gives the process, the source line, the statement and the variables that changed.
+Statements of an `inline` show their actual arguments. The end explains the error, where the last state and step suffice:
 
-- Cairn: `cairn check MODEL`.
-- Spin: `spin -run -i MODEL`, of which the line with the error is shown, and `spin -t -p -g -l MODEL`, which shows the run.
-- Rumur: the model in the language of Murphi, with traces that show what changes, from the error on.
+| Error | Explanation |
+| --- | --- |
+| assertion, invariant or model error | the values of the variables, the index or the operands |
+| deadlock or invalid end state | what each process waits for; in a net, the transitions that lack the fewest places |
+| [lasso](../methods/cycles.md#counterexamples) | which processes never move, and whether fairness excludes the run |
 
-TLC was not run: the system on which this page was made has no package of it, and the registries that it reaches do not serve one.
-Nothing is said of it here.
+## Pages and charts
 
-"What explains it" is of the lock and the counter the value with which the condition fails, of the buffer the index that is out of
-range, of the philosophers and the handshake what a process waits for. A dash: it is not said, and has to be found out from the state and
-the model; Spin's last lines have the line of the model at which each process is. A number of lines says nothing by itself: a state
-that is shown whole takes many, and may show what one would not have looked for. The models of Rumur have fewer steps, as a rule may
-do what several statements do.
+[`cairn trail`](../reference/commands.md#trail) replays a trail file. With `--html` it writes a page that needs no network.
+The arrow keys (or `j` and `k`), `Home` and `End` select a step; `/` searches, and `Enter` finds the next match.
+
+![The page of a trail: steps, messages, state and model](trail.png)
+
+![A deadlock, with what each process waits for](trail-stuck.png)
+
+`--chart` and `--svg` draw a message sequence chart. A rendezvous is an arrow. A buffered message gets a number when it is
+sent, and an arrow when it is received.
+
+![A message sequence chart of models/stop-and-wait.pml](chart.svg)
+
+## Five errors in three tools
+
+`bench/explain.py` generates this page. It shows the first ten nonempty lines from Cairn, Spin {spin} and Rumur {rumur}.
+For Spin these are the error from `spin -run -i` and the run from `spin -t -p -g -l`. Rumur checks a Murphi version, which
+has fewer steps because one rule can replace several statements.
+
+The tables give the first line that names the failure, and the first that shows its cause: the offending value, or what
+a process waits for. A dash means that you must work it out from the state. Fewer lines are not always better, since a
+whole state can reveal the unexpected.
 
 """
 
