@@ -7,8 +7,8 @@ In blocks of code, a line that begins with "build/cairn", "cairn" or "$" is a co
 folder with models/ and bench/ in it and must not be refused; after "$" what follows in the block is its
 output, which must be the same but for times and bytes. A line with names in capitals, as MODEL, is a
 synopsis. Everywhere, an option after "cairn COMMAND" is one of that command, `make` has the targets that are
-named, and files that are named are there. README.md and dve.md show models: the one is the file that is
-named, the other is read. json.md has the keys of the JSON object. Relative links lead to existing files and
+named, and files that are named are there. README.md and the tutorial show the model that they name; the one
+in dve.md is read. json.md has the keys of the JSON object. Relative links lead to existing files and
 headings, and docs/README.md links to every page.
 """
 
@@ -197,8 +197,8 @@ def check_links(checked, page, text):
 
 def check_models(checked, page, text):
     """The models that pages show."""
-    if page == "README.md":
-        shown = re.search(r"\[(models/[\w.-]+)\]\([^)]*\) without its comments:\n\n```c\n(.*?)```", text, re.DOTALL)
+    if page in ("README.md", "docs/guide/tutorial.md"):
+        shown = re.search(r"\[(models/[\w.-]+)\]\([^`]*```promela\n(.*?)```", text, re.DOTALL)
         file = re.sub(r"//[^\n]*|/\*.*?\*/", "", (checked.root / shown.group(1)).read_text(), flags=re.DOTALL)
         if shown.group(2).split() != file.split():
             checked.fail(page, shown.group(1), "the model that is shown is not the one in the file")
