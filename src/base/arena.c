@@ -7,6 +7,8 @@
  */
 #include "base/arena.h"
 
+#include "base/phase.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,6 +16,7 @@
 #define ARENA_ALIGN ((size_t)16)
 #define ARENA_FIRST ((size_t)8 << 10)
 #define ARENA_MOST  ((size_t)1 << 20)
+#define ARENA_POLL  64u /* allocations between two polls */
 
 struct chunk {
   struct chunk *next;
@@ -35,6 +38,7 @@ struct arena {
   char *at;            /* free room in it */
   size_t room;
   size_t next_bytes;
+  unsigned allocations;
   jmp_buf *guard, *last;
   const struct source *sources;
   struct ending *ending;
@@ -126,6 +130,11 @@ _Noreturn void arena_spent(struct arena *arena) {
   exit(3);
 }
 
+void arena_poll(struct arena *arena) {
+  if (phase_must_end())
+    arena_spent(arena);
+}
+
 static struct chunk *new_chunk(struct arena *arena, size_t bytes) {
   struct chunk *chunk = budget_alloc(arena->budget, arena->purpose, bytes);
   if (chunk == NULL)
@@ -146,6 +155,8 @@ static void *own_chunk(struct arena *arena, size_t bytes) {
 void *arena_alloc(struct arena *arena, size_t bytes) {
   if (bytes > SIZE_MAX / 2)
     arena_spent(arena);
+  if (++arena->allocations % ARENA_POLL == 0)
+    arena_poll(arena);
   bytes = ((bytes == 0 ? 1 : bytes) + ARENA_ALIGN - 1) & ~(ARENA_ALIGN - 1);
   if (bytes > arena->room) {
     if (bytes > arena->next_bytes / 4)

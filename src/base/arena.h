@@ -29,6 +29,9 @@ jmp_buf *arena_guard(struct arena *, jmp_buf *);
 /* The same for whatever has no guard: for one who calls all the others. */
 jmp_buf *arena_guard_last(struct arena *, jmp_buf *);
 _Noreturn void arena_spent(struct arena *);
+/* Jumps to the guard if the current phase must end (phase.h). Allocation does so too; call this
+ * in long loops that do not allocate. */
+void arena_poll(struct arena *);
 
 /* Calls back when it is closed, before its memory is gone: for what it does not own. The last
  * comes first. */

@@ -116,7 +116,7 @@ static void on_crash(int number, siginfo_t *info, void *context) {
   }
 }
 
-static bool is_to_stop(void) {
+bool guard_is_to_stop(void) {
   return mine.stop.asks == NULL ? clock_stop_requested() : mine.stop.asks(mine.stop.context);
 }
 
@@ -131,7 +131,7 @@ static void on_look(int number, siginfo_t *info, void *context) {
       guard != NULL && guard == mine.lasting && mine.entered == mine.entered_before;
   mine.lasting = guard;
   mine.entered_before = mine.entered;
-  if (lasts && is_to_stop())
+  if (lasts && guard_is_to_stop())
     leave_with(GUARD_STOPPED);
 }
 

@@ -39,6 +39,8 @@ void guard_close(void);
 
 /* For calls of this thread from now on. Returns the one before. */
 struct guard_stop guard_stop_by(struct guard_stop);
+/* Evaluates that condition. */
+bool guard_is_to_stop(void);
 
 /* Calls, and says how it ended. */
 enum guard_crash guard_call(void (*call)(void *), void *argument);

@@ -6,7 +6,9 @@
 #include "base/budget.h"
 #include "base/clock.h"
 #include "base/diag.h"
+#include "base/guard.h"
 #include "base/machine.h"
+#include "base/phase.h"
 #include "base/source.h"
 #include "base/text.h"
 
@@ -324,6 +326,39 @@ static void test_arena_inside(void **state) {
   assert_true(jumped);
   arena_close(outer);
   assert_int_equal(budget_used_all(budget), before);
+}
+
+static bool is_set(void *flag) {
+  return *(const bool *)flag;
+}
+
+static bool is_cut_while_allocating(struct arena *arena) {
+  jmp_buf at;
+  if (setjmp(at) != 0)
+    return true;
+  arena_guard(arena, &at);
+  for (int i = 0; i < 1000; i++)
+    arena_alloc(arena, 1);
+  return false;
+}
+
+static void test_phase(void **state) {
+  struct arena *arena = arena_open(((struct world *)*state)->budget, BUDGET_MODEL);
+  bool stop = true;
+  const struct guard_stop outer = guard_stop_by((struct guard_stop){is_set, &stop});
+  assert_false(is_cut_while_allocating(arena));
+  phase_begin(1e9);
+  assert_false(is_cut_while_allocating(arena));
+  assert_false(phase_end());
+  stop = false;
+  phase_begin(0);
+  assert_false(is_cut_while_allocating(arena));
+  stop = true;
+  assert_true(is_cut_while_allocating(arena));
+  assert_true(phase_end());
+  assert_false(is_cut_while_allocating(arena));
+  guard_stop_by(outer);
+  arena_close(arena);
 }
 
 static void test_text(void **state) {
@@ -676,6 +711,7 @@ int main(void) {
       TEST(test_arena),
       TEST(test_arena_guard),
       TEST(test_arena_inside),
+      TEST(test_phase),
       TEST(test_text),
       TEST(test_source_places),
       TEST(test_source_squeeze),

@@ -1,6 +1,6 @@
 /* loader.c - from a file name to a model that can run.
  *
- * Running out of memory in the language wing jumps back to the step that is
+ * Running out of memory or time in the language wing jumps back to the step that is
  * under way and ends it with status 3; mistakes in the model end with status 2.
  */
 #include "driver/load/loader.h"
@@ -9,6 +9,7 @@
 
 #include "base/clock.h"
 #include "base/machine.h"
+#include "base/phase.h"
 #include "base/terminal.h"
 #include "ir/embedded.h"
 #include "report/diagnostics.h"
@@ -54,11 +55,19 @@ bool loaded_fail(struct loaded *l, int status, const char *format, ...) {
   return false;
 }
 
+/* Seconds for which a phase is never cut, so that a small model always reaches its search. */
+#define LOADED_GRACE 0.5
+
+static bool fail_cut(struct loaded *l) {
+  return loaded_fail(l, 3, "%s before the model could run",
+                     clock_stop_requested() ? "interrupted" : "the time limit was reached");
+}
+
 /* The place to jump to ends with the step, and so does the guard. */
 bool loaded_spent(struct loaded *l) {
   if (l->arena != NULL)
     arena_guard(l->arena, NULL);
-  return loaded_fail(l, 3, LOADED_SPENT);
+  return phase_end() ? fail_cut(l) : loaded_fail(l, 3, LOADED_SPENT);
 }
 
 /* More than there is would end in a kill by the system instead of a verdict. What is free
@@ -372,7 +381,9 @@ bool loaded_parse(struct loaded *l, const char *const *invariant, uint32_t n) {
   arena_guard(l->arena, &at);
   bool fine = read_source(l) && heeds_options(l);
   if (fine) {
+    phase_begin(LOADED_GRACE);
     fine = parse_all(l, invariant, n);
+    phase_end();
     heed_embedded(l);
     heed_control(l);
     fine = fine && may_be_saved(l);
@@ -437,6 +448,9 @@ bool loaded_compile(struct loaded *l, const struct options *o, bool report_trunc
   if (setjmp(at) != 0)
     return loaded_spent(l);
   arena_guard(l->arena, &at);
+  /* Compiling again without `dead` serves to show a counterexample, which no deadline drops. */
+  if (!(l->model->reductions & ~l->reductions & IR_DEAD))
+    phase_begin(LOADED_GRACE);
   if (l->language->finish != NULL)
     l->language->finish(l->model);
   for (uint32_t i = 0; i < l->model->claims.n && l->merges_unless_counted; i++)
@@ -449,7 +463,10 @@ bool loaded_compile(struct loaded *l, const struct options *o, bool report_trunc
   l->model->merging = l->merging;
   l->model->checked = l->checked;
   l->native = native_open(l->model, &options, l->budget, &failure);
-  if (l->native == NULL)
+  const bool was_cut = phase_end();
+  if (l->native == NULL && was_cut)
+    fail_cut(l);
+  else if (l->native == NULL)
     loaded_fail(l, failure.is_limit ? 3 : 2, "%s: %s", l->path, failure.why);
   arena_guard(l->arena, NULL);
   l->compile_seconds += clock_now() - begin;

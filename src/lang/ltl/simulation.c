@@ -83,6 +83,7 @@ static void refine(struct relation *r) {
     for (uint32_t s = 0; s < n; s++) {
       if (!leads_to_one_of(r->b, s, changed) && !leads_to_one_of(r->b, s, changing))
         continue;
+      arena_poll(r->b->arena);
       for (uint32_t t = 0; t < n; t++)
         if (s != t && is_above(r, s, t) && !state_matched(r, s, t)) {
           bits_clear(r->above, (size_t)s * r->words * 64 + t);

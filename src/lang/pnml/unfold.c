@@ -46,6 +46,7 @@ struct unfolding {
   uint32_t *waits;  /* [transition]: colours not yet active */
   uint32_t current; /* the colour that has just become active */
   uint32_t binding[SYMMETRIC_CELLS];
+  uint32_t tries; /* partial bindings, counted for polling */
 };
 
 /* ---- values
@@ -150,6 +151,8 @@ static void join(struct unfolding *u, uint32_t t, const struct joins *plan, uint
 /* Does the steps from `at` on. */
 static void run(struct unfolding *u, uint32_t t, const struct joins *plan, uint32_t at,
                 uint64_t bound) {
+  if (++u->tries % 1024 == 0)
+    arena_poll(u->net->arena);
   for (; at < plan->n; at++) {
     const struct joins_step *step = &plan->at[at];
     if (step->kind == JOINS_JOIN) {

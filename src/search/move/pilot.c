@@ -8,6 +8,7 @@
 #include "search/move/estimate.h"
 
 #include "base/clock.h"
+#include "base/guard.h"
 
 enum {
   PILOT_MOST = 1 << 20, /* states that are searched for */
@@ -44,22 +45,28 @@ static void try_kind(const struct ts *ts, const struct search_options *options,
   search_result_free(&found);
 }
 
+/* The estimates must also fit into what is left of the search's time limit. */
+static double pilot_seconds(const struct search_options *options, double began) {
+  const double left = began + options->limit.seconds - clock_now();
+  return options->limit.seconds > 0 && left < PILOT_SECONDS ? left : PILOT_SECONDS;
+}
+
 /* After a search that ended for want of memory, and was closed: fills result->estimate with
  * what each store that grows would take for the states that it found. Else does nothing. */
-static void send_pilots(const struct ts *ts, const struct search_options *options,
+static void send_pilots(const struct ts *ts, const struct search_options *options, double began,
                         struct search_result *result) {
   const struct search_figures *f = &result->figures;
   const bool is_short = result->limit == SEARCH_MEMORY ||
                         (result->limit == SEARCH_TREE && options->forget.cache_size == 0);
   const uint64_t states = f->forgetting.is_used ? f->forgetting.reached : f->stored;
-  const double end = clock_now() + PILOT_SECONDS;
+  const double end = clock_now() + pilot_seconds(options, began);
   uint32_t left = 0;
   if (!is_short || states < PILOT_LEAST)
     return;
   for (uint32_t i = 0; store_kinds[i] != NULL; i++)
     left += !store_kinds[i]->sized;
   result->n_estimates = 0;
-  for (uint32_t i = 0; store_kinds[i] != NULL && !clock_stop_requested(); i++) {
+  for (uint32_t i = 0; store_kinds[i] != NULL && !guard_is_to_stop(); i++) {
     const double seconds = end - clock_now();
     struct curve curve;
     if (seconds <= 0) /* which would be no limit */
@@ -75,6 +82,7 @@ static void send_pilots(const struct ts *ts, const struct search_options *option
 
 void search_run(const struct ts *ts, const struct search_options *options,
                 struct budget *budget, struct search_result *result) {
+  const double began = clock_now();
   search_run_once(ts, options, budget, result);
-  send_pilots(ts, options, result);
+  send_pilots(ts, options, began, result);
 }

@@ -6,9 +6,10 @@
 /* ---- escapes ---- */
 
 static void attach_node(struct flow *f, struct flow_node *node, struct flow_sequence *escape) {
-  for (uint32_t i = 0; i < node->escapes.n; i++)
+  for (uint32_t i = node->escapes.n; i-- > 0;)
     if (node->escapes.at[i] == escape)
       return;
+  arena_poll(f->arena);
   /* An outer escape also applies inside the inner ones. */
   for (uint32_t i = node->escapes.n; i-- > 0;)
     flow_attach(f, node->escapes.at[i], escape);

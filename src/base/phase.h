@@ -1,0 +1,19 @@
+/* phase.h - cutting the preparation of a model short at a deadline or a signal.
+ *
+ * Between phase_begin() and phase_end(), arenas and long loops poll the thread's stop condition
+ * (guard_stop_by()). Outside a phase nothing is cut, so results can be reported after the
+ * deadline. Phases belong to a thread and do not nest.
+ */
+#ifndef CAIRN_BASE_PHASE_H
+#define CAIRN_BASE_PHASE_H
+
+#include <stdbool.h>
+
+/* The phase is not cut in its first `grace` seconds. */
+void phase_begin(double grace);
+/* True if the phase must end now; it then stays true until phase_end(). Reads the clock. */
+bool phase_must_end(void);
+/* True if a phase was under way and was told to end. */
+bool phase_end(void);
+
+#endif
