@@ -6,6 +6,7 @@
  */
 #include "lang/promela/lower/lower.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 static const struct ir_type bit_type = {.name = "bit", .bits = 1, .is_signed = false},
@@ -280,15 +281,28 @@ static void mark_starting(const struct promela_proctype *p, bool *starts) {
   }
 }
 
-/* Names of inner blocks may repeat: then the line makes the difference. */
-static const char *local_name(struct promela_lower *l, const struct promela_variables *list,
-                              uint32_t index) {
-  const struct promela_variable *v = list->at[index];
-  for (uint32_t i = 0; i < index; i++)
-    if (strcmp(list->at[i]->name, v->name) == 0)
-      return arena_printf(l->arena, "%s:%u", v->name,
-                          source_line(v->span.source, v->span.begin));
-  return v->name;
+static int compare_names(const void *a, const void *b) {
+  const struct promela_variable *x = *(struct promela_variable *const *)a;
+  const struct promela_variable *y = *(struct promela_variable *const *)b;
+  const int order = strcmp(x->name, y->name);
+  return order != 0 ? order : (x->index > y->index) - (x->index < y->index);
+}
+
+/* By index. Names of inner blocks may repeat: then the line makes the difference. */
+static const char **local_names(struct promela_lower *l, const struct promela_variables *list) {
+  const char **name = ARENA_ARRAY(l->arena, list->n, const char *);
+  struct promela_variable **sorted = ARENA_ARRAY(l->arena, list->n, struct promela_variable *);
+  for (uint32_t i = 0; i < list->n; i++)
+    sorted[i] = list->at[i];
+  qsort((void *)sorted, list->n, sizeof *sorted, compare_names);
+  for (uint32_t i = 0; i < list->n; i++) {
+    const struct promela_variable *v = sorted[i];
+    name[v->index] = i > 0 && strcmp(sorted[i - 1]->name, v->name) == 0
+                         ? arena_printf(l->arena, "%s:%u", v->name,
+                                        source_line(v->span.source, v->span.begin))
+                         : v->name;
+  }
+  return name;
 }
 
 /* The initial values of v that only the run knows. */
@@ -315,11 +329,12 @@ void lower_locals(struct promela_lower *l, struct lower_frame *frame) {
   struct owner o = {frame->process, false, false, {NULL, 0, 0}};
   struct lower_effects starts = {NULL, 0, 0};
   bool *in_force = ARENA_ARRAY(l->arena, list->n, bool);
+  const char **names = local_names(l, list);
   mark_starting(p, in_force);
   frame->home = ARENA_ARRAY(l->arena, list->n, struct lower_home);
   for (uint32_t i = 0; i < list->n; i++) {
     make_home(l, &o, &frame->home[i], list->at[i],
-              nest_outside(local_name(l, list, i), in_force[i], list->at[i]->is_parameter));
+              nest_outside(names[i], in_force[i], list->at[i]->is_parameter));
     if (i + 1 == p->n_parameters)
       frame->process->n_parameters = o.variables.n;
     if (in_force[i])
@@ -343,13 +358,13 @@ const char *lower_claim_variables(struct promela_lower *l, struct lower_frame *f
   const struct promela_proctype *p = frame->proctype;
   struct owner o = {NULL, false, false, {NULL, 0, 0}};
   bool *in_force = ARENA_ARRAY(l->arena, p->variables.n, bool);
+  const char **names = local_names(l, &p->variables);
   const char *why = NULL;
   mark_starting(p, in_force);
   frame->home = ARENA_ARRAY(l->arena, p->variables.n, struct lower_home);
   l->initialising = true;
   for (uint32_t i = 0; i < p->variables.n && why == NULL; i++) {
-    const char *name =
-        arena_printf(l->arena, "%s.%s", p->name, local_name(l, &p->variables, i));
+    const char *name = arena_printf(l->arena, "%s.%s", p->name, names[i]);
     const struct promela_variable *v = p->variables.at[i];
     why = v->type.base == PROMELA_CHAN ? "it has a channel of its own"
           : in_force[i]                ? claim_refuses(l, v)

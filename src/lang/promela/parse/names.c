@@ -10,12 +10,35 @@
 
 #include <string.h>
 
-struct promela_name *promela_intern(struct promela_parser *p, const char *text,
-                                    uint32_t length) {
+#define NAMES_FIRST 4096u /* buckets; a power of two */
+
+static struct promela_name **bucket_of(const struct promela_parser *p, const char *text,
+                                       uint32_t length) {
   uint32_t hash = 2166136261u;
   for (uint32_t i = 0; i < length; i++)
     hash = (hash ^ (unsigned char)text[i]) * 16777619u;
-  struct promela_name **bucket = &p->names[(hash ^ hash >> 16) % PROMELA_NAMES];
+  return &p->names[(hash ^ hash >> 16) & (p->n_buckets - 1)];
+}
+
+static void grow_names(struct promela_parser *p) {
+  struct promela_name **old = p->names;
+  const uint32_t n = p->n_buckets, more = n == 0 ? NAMES_FIRST : 2 * n;
+  p->names = ARENA_ARRAY(p->arena, more, struct promela_name *);
+  p->n_buckets = more;
+  for (uint32_t i = 0; i < n; i++)
+    for (struct promela_name *name = old[i], *next; name != NULL; name = next) {
+      struct promela_name **bucket = bucket_of(p, name->text, name->length);
+      next = name->next;
+      name->next = *bucket;
+      *bucket = name;
+    }
+}
+
+struct promela_name *promela_intern(struct promela_parser *p, const char *text,
+                                    uint32_t length) {
+  if (p->n_names == p->n_buckets)
+    grow_names(p);
+  struct promela_name **bucket = bucket_of(p, text, length);
   for (struct promela_name *name = *bucket; name != NULL; name = name->next)
     if (name->length == length && memcmp(name->text, text, length) == 0)
       return name;
@@ -24,6 +47,7 @@ struct promela_name *promela_intern(struct promela_parser *p, const char *text,
   name->length = length;
   name->next = *bucket;
   *bucket = name;
+  p->n_names++;
   return name;
 }
 
@@ -108,7 +132,7 @@ static const char *closest(struct promela_parser *p, const struct promela_name *
     const char **at;
     uint32_t n, capacity;
   } names = {0};
-  for (uint32_t i = 0; i < PROMELA_NAMES && names.n < 10000; i++)
+  for (uint32_t i = 0; i < p->n_buckets && names.n < 10000; i++)
     for (const struct promela_name *name = p->names[i]; name != NULL; name = name->next)
       if ((name->binding != NULL && !name->binding->is_bad) || name->symbol != NULL ||
           name->in != NULL)

@@ -15,8 +15,6 @@
 #include "lang/promela/parse/ast.h"
 #include "lang/promela/text/token.h"
 
-#define PROMELA_NAMES 4096u
-
 struct promela_name;
 struct promela_parser;
 
@@ -122,7 +120,8 @@ struct promela_parser {
   uint32_t depth; /* of sequences and expressions being read */
 
   /* names.c */
-  struct promela_name *names[PROMELA_NAMES];
+  struct promela_name **names; /* a hash table with chains */
+  uint32_t n_buckets, n_names;
   struct {
     struct promela_scope *at;
     uint32_t n, capacity;

@@ -1,8 +1,10 @@
-/* macros.c - the macros by name: a table of fixed size with chains. */
+/* macros.c - the macros by name: a growing hash table with chains. */
 #include "lang/promela/text/preprocess.h"
 
 #include <stdio.h>
 #include <string.h>
+
+#define MACROS_FIRST 1024u /* buckets; a power of two */
 
 bool promela_pp_fail(struct promela_preprocessor *pp, struct span span, const char *format,
                      ...) {
@@ -18,16 +20,19 @@ bool promela_pp_fail(struct promela_preprocessor *pp, struct span span, const ch
   return false;
 }
 
-static uint32_t bucket_of(const char *name, uint32_t length) {
+static uint32_t bucket_of(const struct promela_preprocessor *pp, const char *name,
+                          uint32_t length) {
   uint32_t hash = 2166136261u;
   for (uint32_t i = 0; i < length; i++)
     hash = (hash ^ (unsigned char)name[i]) * 16777619u;
-  return hash % PROMELA_BUCKETS;
+  return hash & (pp->n_buckets - 1);
 }
 
 struct promela_macro *promela_pp_find(const struct promela_preprocessor *pp, const char *name,
                                       uint32_t length) {
-  struct promela_macro *macro = pp->bucket[bucket_of(name, length)];
+  if (pp->n_buckets == 0)
+    return NULL;
+  struct promela_macro *macro = pp->bucket[bucket_of(pp, name, length)];
   while (macro != NULL && !(macro->length == length && memcmp(macro->name, name, length) == 0))
     macro = macro->next;
   if (macro != NULL)
@@ -40,15 +45,36 @@ bool promela_pp_is_defined(struct promela_preprocessor *pp, const struct promela
   return promela_pp_find(pp, name->text, name->length) != NULL;
 }
 
+/* Doubles the table. Each chain keeps its order. */
+static void grow(struct promela_preprocessor *pp) {
+  struct promela_macro **old = pp->bucket;
+  const uint32_t n = pp->n_buckets, more = n == 0 ? MACROS_FIRST : 2 * n;
+  pp->bucket = ARENA_ARRAY(pp->arena, more, struct promela_macro *);
+  pp->n_buckets = more;
+  for (uint32_t i = 0; i < n; i++)
+    for (struct promela_macro *macro = old[i], *next; macro != NULL; macro = next) {
+      struct promela_macro **end = &pp->bucket[bucket_of(pp, macro->name, macro->length)];
+      while (*end != NULL)
+        end = &(*end)->next;
+      next = macro->next;
+      macro->next = NULL;
+      *end = macro;
+    }
+}
+
 /* A later definition comes before an earlier one. */
 void promela_pp_define(struct promela_preprocessor *pp, struct promela_macro *macro) {
-  struct promela_macro **bucket = &pp->bucket[bucket_of(macro->name, macro->length)];
+  if (pp->n_defined++ == pp->n_buckets)
+    grow(pp);
+  struct promela_macro **bucket = &pp->bucket[bucket_of(pp, macro->name, macro->length)];
   macro->next = *bucket;
   *bucket = macro;
 }
 
 void promela_pp_undefine(struct promela_preprocessor *pp, const struct promela_token *name) {
-  struct promela_macro **at = &pp->bucket[bucket_of(name->text, name->length)];
+  if (pp->n_buckets == 0)
+    return;
+  struct promela_macro **at = &pp->bucket[bucket_of(pp, name->text, name->length)];
   while (*at != NULL) {
     if ((*at)->length == name->length && memcmp((*at)->name, name->text, name->length) == 0) {
       (*at)->is_used = true;

@@ -41,7 +41,7 @@ static const char *closest(struct promela_preprocessor *pp, const struct promela
   } names = {0};
   for (uint32_t i = 0; i < pp->asked.n; i++)
     *ARENA_PUSH(pp->arena, &names) = pp->asked.at[i];
-  for (uint32_t i = 0; i < PROMELA_BUCKETS; i++)
+  for (uint32_t i = 0; i < pp->n_buckets; i++)
     for (const struct promela_macro *at = pp->bucket[i]; at != NULL; at = at->next)
       if (at->is_used)
         *ARENA_PUSH(pp->arena, &names) = at->name;

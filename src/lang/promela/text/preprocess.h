@@ -7,8 +7,7 @@
 
 #include "lang/promela/text/token.h"
 
-#define PROMELA_BUCKETS 1024u
-#define PROMELA_SIZES   24u /* of lists of tokens */
+#define PROMELA_SIZES 24u /* of lists of tokens */
 
 struct promela_macro {
   const char *name;
@@ -55,7 +54,8 @@ struct promela_preprocessor {
   bool has_crossed; /* a macro's arguments ended on a later line than its name */
   uint32_t work, depth, n_opened;
   uint32_t counter; /* next value of __COUNTER__ */
-  struct promela_macro *bucket[PROMELA_BUCKETS];
+  struct promela_macro **bucket;
+  uint32_t n_buckets, n_defined;
   struct promela_token *pool[PROMELA_SIZES]; /* by size, lists that are free: pool.c */
   struct {
     struct promela_context *at;
