@@ -491,4 +491,12 @@ const char *ir_edge_text(struct arena *, const struct ir_model *, const struct i
  * system, with priorities, and where it is looked at who moved last. */
 void ir_control(const struct ir_model *, const struct ir_actions *, struct ts_shape *);
 
+/* True if a process other than the property has a committed location. */
+bool ir_has_committed(const struct ir_model *);
+
+/* False for files of the legacy rule, which need the exact results of all analyses. */
+static inline bool ir_has_budgets(const struct ir_model *m) {
+  return m->merging != TS_MERGE_LEGACY;
+}
+
 #endif

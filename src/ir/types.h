@@ -42,6 +42,7 @@ struct ir_variable {
                    * ir_is_carried() */
   /* filled by ir_layout(): */
   uint32_t offset, first_slot, variable;
+  uint32_t position; /* with instances: among the globals, or the variables of its owner */
 };
 
 struct ir_channel {

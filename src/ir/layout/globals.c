@@ -25,10 +25,9 @@ struct scan {
 static struct writers *writers_of(const struct scan *s, const struct ir_expr *target) {
   if (target == NULL || target->kind != IR_VARIABLE || target->variable->owner != NULL)
     return NULL;
-  for (uint32_t i = 0; i < s->model->n_globals; i++)
-    if (s->model->global[i] == target->variable)
-      return &s->writer[i];
-  return NULL;
+  const uint32_t i = target->variable->position;
+  return i < s->model->n_globals && s->model->global[i] == target->variable ? &s->writer[i]
+                                                                            : NULL;
 }
 
 /* `value` NULL: any. */
@@ -88,9 +87,11 @@ static bool is_plain(const struct ir_model *m, const struct ir_variable *v) {
 
 struct follow_globals *follow_globals(const struct ir_model *m) {
   struct scan s = {m, ARENA_ARRAY(m->arena, m->n_globals, struct writers)};
+  bool *is_single = ARENA_ARRAY(m->arena, m->n_processes, bool);
   struct follow_globals *found = ARENA_NEW(m->arena, struct follow_globals);
   for (uint32_t k = 0; k < m->n_processes; k++) {
     const struct ir_process *p = m->process[k];
+    is_single[k] = ir_is_single(m, p);
     for (uint32_t i = 0; i < p->n_edges; i++)
       note_edge(&s, p, &p->edge[i]);
     for (uint32_t i = 0; i < p->n_starts; i++)
@@ -104,7 +105,7 @@ struct follow_globals *follow_globals(const struct ir_model *m) {
     struct ir_range fits = ir_type_range(m->global[i]->type);
     if (!w->written || !is_plain(m, m->global[i]))
       continue;
-    if (!w->several && ir_is_single(m, w->only))
+    if (!w->several && is_single[w->only->index])
       *ARENA_PUSH(m->arena, found) = (struct follow_global){m->global[i], w->only};
     else if (!w->varies && w->value >= fits.low && w->value <= fits.high)
       *ARENA_PUSH(m->arena, found) = (struct follow_global){m->global[i], NULL};

@@ -25,10 +25,8 @@ struct asking {
 };
 
 static uint32_t index_of(const struct ir_process *p, const struct ir_variable *v) {
-  uint32_t i = 0;
-  while (i < p->n_variables && p->variable[i] != v)
-    i++;
-  return i;
+  const uint32_t i = v->position;
+  return i < p->n_variables && p->variable[i] == v ? i : p->n_variables;
 }
 
 static void note_write(struct value_births *b, const struct ir_expr *target) {

@@ -139,7 +139,16 @@ static uint32_t first_places(const struct ir_model *m) {
   return m->most_slots <= m->n_active + PLACES_FEW ? m->most_slots : m->n_active + PLACES_FIRST;
 }
 
+static void number_variables(const struct ir_model *m) {
+  for (uint32_t i = 0; i < m->n_globals; i++)
+    m->global[i]->position = i;
+  for (uint32_t p = 0; p < m->n_processes; p++)
+    for (uint32_t i = 0; i < m->process[p]->n_variables; i++)
+      m->process[p]->variable[i]->position = i;
+}
+
 void ir_live(struct ir_model *m) {
+  number_variables(m);
   uint32_t n = m->n_processes;
   struct living l = {.model = m,
                      .follow = ARENA_ARRAY(m->arena, n, struct follow *),

@@ -58,6 +58,32 @@ static bool may_be_rendezvous(const struct ir_model *m, const struct ir_edge *e)
   return any;
 }
 
+/* True if a process that has this edge among its options can always move. */
+static bool never_blocks(const struct ir_edge *e) {
+  const struct ir_expr *g = e->guard;
+  for (uint32_t i = 0; i < e->n_effects; i++)
+    if (e->effect[i].kind == IR_RUN)
+      return false;
+  return e->operation == NULL && !(e->flags & IR_ENDS) &&
+         (g == NULL || g->kind == IR_ELSE || (g->kind == IR_CONST && g->value != 0));
+}
+
+const bool *atomic_may_rest(const struct ir_model *m, const struct ir_process *p) {
+  bool *rests = ARENA_ARRAY(m->arena, p->n_locations, bool);
+  for (uint32_t l = 0; l < p->n_locations; l++)
+    rests[l] = !(p->location[l].flags & IR_IN_DSTEP);
+  for (uint32_t k = 0; k < p->n_edges && p->provided == NULL; k++)
+    rests[p->edge[k].from] &= !never_blocks(&p->edge[k]);
+  for (uint32_t k = 0; k < p->n_edges; k++) {
+    const struct ir_edge *e = &p->edge[k];
+    const bool meets = may_be_rendezvous(m, e);
+    rests[e->from] |= meets;
+    rests[e->to] |= meets || !atomic_continues(p, e);
+  }
+  rests[p->initial] = true;
+  return rests;
+}
+
 /* True where a sequence may take part in a rendezvous. */
 static bool *may_meet(const struct ir_model *m, const struct ir_process *p) {
   bool *meets = ARENA_ARRAY(m->arena, p->n_locations, bool);

@@ -23,4 +23,8 @@ const bool **atomic_may_never_end(const struct ir_model *);
 /* True where a sequence may end at a location from which a rendezvous is possible. */
 const bool *atomic_may_approach(const struct ir_model *, const struct ir_process *);
 
+/* True where the process may be in a stored state: it begins there, gives up control on the way
+ * there, or may block there within a sequence. */
+const bool *atomic_may_rest(const struct ir_model *, const struct ir_process *);
+
 #endif

@@ -70,6 +70,7 @@ static void find_dirty(struct dead *d) {
     first[w] &= dead_at(d, d->live, p->initial)[w];
   for (bool again = true; again;) {
     again = false;
+    arena_poll(d->arena);
     for (uint32_t k = 0; k < p->n_edges; k++) {
       clear_at(d, &p->edge[k], after);
       if (!(p->edge[k].flags & IR_ENDS))
@@ -81,10 +82,18 @@ static void find_dirty(struct dead *d) {
 /* ---- edges ---------------------------------------------------------------------------------
  */
 
+/* The first variable of a set from number `i` on, or d->n. */
+static uint32_t next_variable(const struct dead *d, const uint64_t *set, uint32_t i) {
+  for (; i < d->n; i = (i | 63) + 1)
+    if (set[i / 64] >> i % 64 != 0)
+      return i + (uint32_t)__builtin_ctzll(set[i / 64] >> i % 64);
+  return d->n;
+}
+
 static uint32_t count_effects(const struct dead *d, const uint64_t *set) {
   uint32_t n = 0;
-  for (uint32_t i = 0; i < d->n; i++)
-    n += bits_test(set, i) ? d->variable[i]->length : 0;
+  for (uint32_t i = next_variable(d, set, 0); i < d->n; i = next_variable(d, set, i + 1))
+    n += d->variable[i]->length;
   return n;
 }
 
@@ -118,8 +127,8 @@ static uint32_t add_effects(const struct dead *d, const struct ir_effect **effec
   struct ir_effect *effect = ARENA_ARRAY(d->arena, *n + (size_t)more, struct ir_effect);
   if (*n > 0)
     memcpy(effect, *effects, *n * sizeof *effect);
-  for (uint32_t i = 0; i < d->n; i++)
-    for (uint32_t k = 0; bits_test(d->set, i) && k < d->variable[i]->length; k++)
+  for (uint32_t i = next_variable(d, d->set, 0); i < d->n; i = next_variable(d, d->set, i + 1))
+    for (uint32_t k = 0; k < d->variable[i]->length; k++)
       effect[(*n)++] = cleared(d->arena, d->variable[i], k, span);
   *effects = effect;
   return more;

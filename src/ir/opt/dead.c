@@ -24,7 +24,11 @@
 #include <string.h>
 
 /* Longer arrays are kept as they are: clearing them would take longer than it spares. */
-#define DEAD_MOST_ELEMENTS 64u
+#define DEAD_MOST_ELEMENTS   64u
+/* The sets of a template take this many bits, or DEAD_LEAST_VARIABLES per location if that is
+ * more. Variables that do not fit are never reset. */
+#define DEAD_MOST_BITS       (1u << 24)
+#define DEAD_LEAST_VARIABLES 256u
 
 /* ---- the variables of a template ------------------------------------------------------------
  */
@@ -106,6 +110,12 @@ static void drop_unwritten(struct dead *d) {
     d->place[d->variable[d->n]->variable] = d->n + 1;
 }
 
+static void drop_excess(struct dead *d) {
+  const uint32_t most = DEAD_MOST_BITS / (d->process->n_locations + 1);
+  while (d->n > most && d->n > DEAD_LEAST_VARIABLES)
+    d->place[d->variable[--d->n]->variable] = 0;
+}
+
 static void choose_variables(struct dead *d) {
   const struct ir_model *m = d->model;
   const struct ir_process *p = d->process;
@@ -117,6 +127,8 @@ static void choose_variables(struct dead *d) {
     if (once || !d->read[m->global[i]->variable])
       add_variable(d, m->global[i]);
   drop_unwritten(d);
+  if (ir_has_budgets(m))
+    drop_excess(d);
   d->words = BITS_WORDS(d->n);
 }
 
@@ -222,6 +234,7 @@ static void find_live(struct dead *d) {
   const struct ir_process *p = d->process;
   for (bool again = true; again;) {
     again = false;
+    arena_poll(d->arena);
     for (uint32_t k = p->n_edges; k-- > 0;) {
       const struct ir_edge *e = &p->edge[k];
       memset(d->set, 0, d->words * sizeof *d->set);

@@ -19,6 +19,7 @@
 #include "ir/model/atomic.h"
 #include "ir/opt/opt.h"
 
+#include "base/cut.h"
 #include "ts/check/merge_dead.h"
 #include "ts/control.h"
 
@@ -31,6 +32,7 @@ enum { NOBODY = 0, MANY = UINT32_MAX };
 
 struct merge {
   const struct ir_model *model;
+  struct arena *scratch; /* holds the facts */
   const struct ts_control *control;
   uint32_t *user;    /* by item: the one process that touches it + 1, or NOBODY, or MANY, */
   uint16_t *ways;    /* in which ways anybody does, */
@@ -42,10 +44,12 @@ struct merge {
 
 /* The facts of the model where claims are properties, too. */
 static const struct ts_control *control_with_claims(const struct ir_model *m,
+                                                    struct arena *arena,
                                                     const struct ir_actions *actions,
                                                     const struct ts_shape *shape) {
   struct ir_model asked = *m;
   struct ts_shape facts = *shape;
+  asked.arena = arena;
   asked.n_properties = m->n_properties + m->atoms.n;
   asked.property = ARENA_ARRAY(m->arena, asked.n_properties + (size_t)1, struct ir_property);
   for (uint32_t i = 0; i < asked.n_properties; i++)
@@ -56,7 +60,7 @@ static const struct ts_control *control_with_claims(const struct ir_model *m,
 
 static void find_users(struct merge *m) {
   const struct ts_control *c = m->control;
-  struct arena *arena = m->model->arena;
+  struct arena *arena = m->scratch;
   m->user = ARENA_ARRAY(arena, c->n_items + (size_t)1, uint32_t);
   m->ways = ARENA_ARRAY(arena, c->n_items + (size_t)1, uint16_t);
   m->watched = ARENA_ARRAY(arena, c->n_items + (size_t)1, uint16_t);
@@ -109,6 +113,10 @@ struct graph {
   uint32_t *stack, *next;
   uint32_t *order, n_order; /* as they were left: each after those that it leads to */
   uint32_t *ways;
+  /* Of the edges that keep control: components, which cuts since then may have split. */
+  uint32_t *component;
+  uint32_t *seen, stamp;
+  uint64_t work; /* edges visited since the components were found */
 };
 
 enum { NEW, ON_THE_WAY, LEFT };
@@ -123,7 +131,9 @@ static void open_graph(struct graph *g, const struct ir_model *m, const struct i
                       .stack = ARENA_ARRAY(m->arena, n, uint32_t),
                       .next = ARENA_ARRAY(m->arena, n, uint32_t),
                       .order = ARENA_ARRAY(m->arena, n, uint32_t),
-                      .ways = ARENA_ARRAY(m->arena, n, uint32_t)};
+                      .ways = ARENA_ARRAY(m->arena, n, uint32_t),
+                      .component = ARENA_ARRAY(m->arena, n, uint32_t),
+                      .seen = ARENA_ARRAY(m->arena, n, uint32_t)};
 }
 
 static void enter(struct graph *g, uint32_t *n, uint32_t location) {
@@ -167,33 +177,59 @@ static void cut_cycles(struct graph *g, struct arena *arena) {
       visit(g, reached[i], true);
 }
 
-/* Whether control, kept, gets from one location to another. */
-static bool leads_to(struct graph *g, uint32_t from, uint32_t to) {
+static bool keeps_control(const struct graph *g, const struct ir_edge *e) {
+  return g->quiet[e->to] || atomic_continues(g->process, e);
+}
+
+static void find_components(struct graph *g, struct arena *outer) {
+  struct arena *arena = arena_inside(outer);
+  uint32_t *to = ARENA_ARRAY(arena, g->process->n_edges, uint32_t);
+  for (uint32_t k = 0; k < g->process->n_edges; k++)
+    to[k] = keeps_control(g, g->edge[k]) ? g->edge[k]->to : g->edge[k]->from;
+  const struct cut_graph graph = {g->process->n_locations, g->first, to};
+  cut_graph(arena, &graph, CUT_NONE, g->component);
+  arena_close(arena);
+  g->work = 0;
+}
+
+/* Whether an edge that keeps control is on a cycle of such edges. */
+static bool is_on_cycle(struct graph *g, const struct ir_edge *e, struct arena *arena) {
   uint32_t n = 0;
-  memset(g->color, NEW, g->process->n_locations);
-  enter(g, &n, from);
-  while (n > 0 && g->color[to] == NEW) {
+  arena_poll(arena);
+  if (g->work > g->process->n_edges)
+    find_components(g, arena);
+  if (g->component[e->from] != g->component[e->to])
+    return false;
+  g->seen[e->to] = ++g->stamp;
+  g->stack[n++] = e->to;
+  while (n > 0 && g->seen[e->from] != g->stamp) {
     uint32_t at = g->stack[--n];
-    for (uint32_t k = g->first[at]; k < g->first[at + 1]; k++)
-      if (g->color[g->edge[k]->to] == NEW &&
-          (g->quiet[g->edge[k]->to] || atomic_continues(g->process, g->edge[k])))
-        enter(g, &n, g->edge[k]->to);
+    for (uint32_t k = g->first[at]; k < g->first[at + 1]; k++, g->work++) {
+      const uint32_t to = g->edge[k]->to;
+      if (g->seen[to] == g->stamp || g->component[to] != g->component[at] ||
+          !keeps_control(g, g->edge[k]))
+        continue;
+      g->seen[to] = g->stamp;
+      g->stack[n++] = to;
+    }
   }
-  return g->color[to] != NEW;
+  return g->seen[e->from] == g->stamp;
 }
 
 /* The same with the atomic sequences that the model has: no merged step is on a cycle on which
  * control is always kept. */
-static void cut_sequences(struct graph *g) {
+static void cut_sequences(struct graph *g, struct arena *arena) {
   const struct ir_process *p = g->process;
   bool any = false, again = true;
   for (uint32_t k = 0; k < p->n_edges; k++)
     any |= atomic_continues(p, &p->edge[k]);
+  if (any)
+    find_components(g, arena);
   while (any && again) {
     again = false;
     for (uint32_t k = 0; k < p->n_edges; k++) {
       const struct ir_edge *e = &p->edge[k];
-      if (g->quiet[e->to] && !atomic_continues(p, e) && leads_to(g, e->to, e->from)) {
+      if (g->quiet[e->to] && !atomic_continues(p, e) && is_on_cycle(g, e, arena)) {
         g->quiet[e->to] = false;
         again = true;
       }
@@ -276,7 +312,7 @@ static uint32_t merge_process(const struct merge *m, struct ir_process *p, bool 
   find_quiet(m, &g);
   *unfair |= apply_rule(m, &g);
   cut_cycles(&g, m->model->arena);
-  cut_sequences(&g);
+  cut_sequences(&g, m->scratch);
   bound_ways(&g);
   for (uint32_t k = 0; k < p->n_edges; k++)
     n += is_merged(m->model, &g, &p->edge[k]);
@@ -298,9 +334,12 @@ static bool open_merge(struct merge *m, struct ir_model *model,
   *m = (struct merge){.model = model};
   if (!model->has_instances)
     return false;
-  m->control = control_with_claims(model, actions, shape);
-  if (m->control == NULL)
+  m->scratch = arena_inside(model->arena);
+  m->control = control_with_claims(model, m->scratch, actions, shape);
+  if (m->control == NULL) {
+    arena_close(m->scratch);
     return false;
+  }
   find_users(m);
   return true;
 }
@@ -312,6 +351,7 @@ bool ir_merge(struct ir_model *model, const struct ir_actions *actions,
     return false;
   for (uint32_t i = 0; i < model->n_processes; i++)
     model->n_merged += merge_process(&m, model->process[i], &model->merges_unfairly);
+  arena_close(m.scratch);
   return model->n_merged > 0;
 }
 
@@ -361,4 +401,5 @@ void ir_merge_facts(struct ir_model *model, const struct ir_actions *actions,
       facts->n_quiet += quiet_of_seat(model, i, seat, &g, quiet + facts->n_quiet);
     }
   facts->quiet = quiet;
+  arena_close(m.scratch);
 }
