@@ -17,6 +17,7 @@
 #include "native/compile/load.h"
 
 #include "base/clock.h"
+#include "base/phase.h"
 
 #include <pthread.h>
 #include <signal.h>
@@ -67,7 +68,7 @@ static bool stop(void *context, double seconds) {
     woken = pthread_cond_timedwait(&build->wake, &build->mutex, &until);
   bool cancel = build->cancel;
   pthread_mutex_unlock(&build->mutex);
-  return cancel || clock_stop_requested();
+  return cancel || clock_stop_requested() || phase_must_end();
 }
 
 /* Shows a sentence to the user; it does not change any more. */

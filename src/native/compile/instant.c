@@ -11,8 +11,12 @@
  */
 #include "native/compile/instant.h"
 
+#include "native/compile/apart.h"
+
 #include <libtcc.h>
 #include <pthread.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <unistd.h>
@@ -25,20 +29,31 @@ static pthread_mutex_t instant_mutex = PTHREAD_MUTEX_INITIALIZER;
 #define INSTANT_BASE_BYTES  ((size_t)1 << 20)
 #define INSTANT_TEXT_FACTOR 6
 
-struct hearing {
-  bool is_users;
-  struct text *text;
+/* Generated texts from this length on take long enough to be worth a thread (apart.h). */
+#define INSTANT_LONG_TEXT ((size_t)4 << 20)
+
+/* One compilation. Only link_job() follows the pointers to the caller's data. */
+struct job {
+  struct unit unit;
+  TCCState *tcc;
+  bool is_compiled;
+  char said[2000]; /* by the compiler */
+  struct budget *budget;
+  struct instant_code *out;
+  struct reason *why;
+  bool *done;
+  char text[]; /* a copy, if the job may outlive the caller */
 };
 
 /* Of a user's text the first error is said, and warnings are not. */
 static void note_message(void *context, const char *message) {
-  const struct hearing *h = context;
-  if (h->is_users && h->text->length == 0 && strstr(message, "warning: ") == NULL)
-    text_printf(h->text, "%.300s", message);
-  if (h->is_users || h->text->length >= 2000)
-    return;
-  text_puts(h->text, h->text->length > 0 ? "; " : "internal error: generated code: ");
-  text_puts(h->text, message);
+  struct job *job = context;
+  const size_t n = strlen(job->said);
+  if (!job->unit.is_users)
+    snprintf(job->said + n, sizeof job->said - n, "%s%s",
+             n > 0 ? "; " : "internal error: generated code: ", message);
+  else if (n == 0 && strstr(message, "warning: ") == NULL)
+    snprintf(job->said, sizeof job->said, "%.300s", message);
 }
 
 /* libtcc wants its regions writable and executable at once. */
@@ -59,8 +74,9 @@ static bool can_have(size_t bytes) {
   return at != MAP_FAILED && munmap(at, bytes) == 0;
 }
 
-static bool compile(TCCState *tcc, const struct unit *unit, struct hearing *hearing) {
-  tcc_set_error_func(tcc, hearing, note_message);
+static bool compile(TCCState *tcc, struct job *job) {
+  const struct unit *unit = &job->unit;
+  tcc_set_error_func(tcc, job, note_message);
   tcc_set_options(tcc, unit->is_users ? "-w" : "-nostdlib -nostdinc -Wall");
   tcc_set_output_type(tcc, TCC_OUTPUT_MEMORY);
   for (uint32_t i = 0; i < 2 && unit->folder[i] != NULL; i++)
@@ -69,7 +85,7 @@ static bool compile(TCCState *tcc, const struct unit *unit, struct hearing *hear
       tcc_add_symbol(tcc, "memmove", (const void *)memmove) < 0 ||
       tcc_add_symbol(tcc, "memset", (const void *)memset) < 0)
     return false;
-  return tcc_compile_string(tcc, unit->text) == 0 && hearing->text->length == 0;
+  return tcc_compile_string(tcc, unit->text) == 0 && job->said[0] == '\0';
 }
 
 /* Copies the code to its final place and seals it. */
@@ -93,14 +109,58 @@ static bool place(TCCState *tcc, const struct unit *unit, struct budget *budget,
          (unit->is_users || mprotect(out->memory, out->bytes, PROT_READ | PROT_EXEC) == 0);
 }
 
+static void compile_job(void *context) {
+  struct job *job = context;
+  pthread_mutex_lock(&instant_mutex);
+  job->tcc = tcc_new();
+  job->is_compiled = job->tcc != NULL && compile(job->tcc, job);
+}
+
+static void link_job(void *context) {
+  struct job *job = context;
+  *job->done = job->is_compiled && place(job->tcc, &job->unit, job->budget, job->out, job->why);
+  if (job->said[0] != '\0' && job->why->text.length == 0)
+    text_puts(&job->why->text, job->said);
+}
+
+static void end_job(void *context) {
+  struct job *job = context;
+  if (job->tcc != NULL)
+    tcc_delete(job->tcc);
+  pthread_mutex_unlock(&instant_mutex);
+}
+
+static void end_copy(void *job) {
+  end_job(job);
+  free(job);
+}
+
+/* Runs a copy of the job, which may outlive this call. */
+static void run_apart(const struct job *job, size_t bytes) {
+  static const struct apart_calls calls = {compile_job, link_job, end_copy};
+  struct job *copy = malloc(sizeof *copy + bytes);
+  if (copy == NULL) {
+    reason_limit(job->why, "the system gives no more memory to compile the model");
+    return;
+  }
+  *copy = *job;
+  copy->unit.text = memcpy(copy->text, job->unit.text, bytes);
+  if (!apart_run(&calls, copy))
+    reason_limit(job->why, "the compilation was stopped");
+}
+
 static bool build(const struct unit *unit, struct budget *budget, struct instant_code *out,
                   struct reason *why) {
-  TCCState *tcc = tcc_new();
-  if (tcc == NULL)
-    return false;
-  struct hearing hearing = {unit->is_users, &why->text};
-  bool done = compile(tcc, unit, &hearing) && place(tcc, unit, budget, out, why);
-  tcc_delete(tcc);
+  const size_t bytes = strlen(unit->text) + 1;
+  bool done = false;
+  struct job job = {.unit = *unit, .budget = budget, .out = out, .why = why, .done = &done};
+  if (!unit->is_users && bytes > INSTANT_LONG_TEXT) {
+    run_apart(&job, bytes);
+  } else {
+    compile_job(&job);
+    link_job(&job);
+    end_job(&job);
+  }
   if (done && !unit_fits(unit, out->symbol)) {
     text_printf(&why->text, "its %s is of another version", unit->symbol);
     done = false;
@@ -122,10 +182,8 @@ bool instant_build(const struct unit *unit, struct budget *budget, struct instan
     reason_limit(why, "the memory budget has no room to compile the model");
     return false;
   }
-  pthread_mutex_lock(&instant_mutex);
   bool room = can_have(2 * needed);
   bool done = room && build(unit, budget, out, why);
-  pthread_mutex_unlock(&instant_mutex);
   if (!room)
     reason_limit(why, "the system gives no more memory to compile the model");
   budget_return(budget, BUDGET_CODE, needed);

@@ -312,6 +312,23 @@ static void open_lists(struct emit *e) {
   e->written = ARENA_ARRAY(e->arena, e->shape->n_variables, uint32_t);
 }
 
+/* False if memory or time ran out. The caller then still has its texts to free. */
+static bool emit_guarded(struct emit *e, struct undo *undo) {
+  const struct ir_model *m = e->model;
+  jmp_buf at, *outer = arena_guard(e->arena, &at);
+  if (setjmp(at) != 0) {
+    arena_guard(e->arena, outer);
+    return false;
+  }
+  open_lists(e);
+  if (m->has_instances && m->n_slots < m->most_slots)
+    e->shape->no_place = 1 + emit_fault(e, m, EMIT_FAULT, (struct span){NULL, 0, 0},
+                                        "more processes live than there are places for");
+  emit_body(e, undo);
+  arena_guard(e->arena, outer);
+  return true;
+}
+
 bool native_emit(const struct ir_model *m, const struct ir_actions *actions,
                  struct ts_shape *shape, const struct native_options *options,
                  struct text *out) {
@@ -322,6 +339,7 @@ bool native_emit(const struct ir_model *m, const struct ir_actions *actions,
                    .report_truncation = options->report_truncation,
                    .fold_all = options->fold_all,
                    .has_frames = m->has_instances,
+                   .has_committed = ir_has_committed(m),
                    .counts_back = options->undo != NULL && !m->synchronous,
                    .special = emit_special};
   struct text *const own[] = {&e.body, &e.tables, &e.expr, &e.place};
@@ -330,12 +348,7 @@ bool native_emit(const struct ir_model *m, const struct ir_actions *actions,
     text_add(own[i], "\n", 1); /* so that it has an address */
   }
   e.out = &e.body;
-  open_lists(&e);
-  if (m->has_instances && m->n_slots < m->most_slots)
-    shape->no_place = 1 + emit_fault(&e, m, EMIT_FAULT, (struct span){NULL, 0, 0},
-                                     "more processes live than there are places for");
-  emit_body(&e, options->undo);
-  bool good = true;
+  bool good = emit_guarded(&e, options->undo);
   for (size_t i = 0; i < sizeof own / sizeof *own; i++)
     good = good && !own[i]->failed;
   if (good)

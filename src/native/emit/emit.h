@@ -88,12 +88,14 @@ struct emit {
   struct ts_shape *shape;
   struct arena *arena;
   bool report_truncation, fold_all, counts_back;
-  bool by_offset; /* variables are named by where they are in the state */
+  bool has_committed; /* some location of the model is committed */
+  bool by_offset;     /* variables are named by where they are in the state */
 
   struct text body, tables, expr, place;
   struct text *out; /* &body */
   uint32_t depth;   /* of indentation */
   uint32_t temps;   /* used in the current event */
+  uint32_t lines;   /* printed so far */
   unsigned helpers;
 
   bool escaped; /* a check was printed since this was cleared */

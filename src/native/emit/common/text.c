@@ -21,6 +21,8 @@ static void indent(struct emit *e) {
 
 void emit_line(struct emit *e, const char *format, ...) {
   va_list list;
+  if (++e->lines % 256 == 0)
+    arena_poll(e->arena);
   indent(e);
   va_start(list, format);
   text_vprintf(e->out, format, list);

@@ -29,14 +29,6 @@ uint64_t emit_changed(const struct emit *e, uint32_t action) {
   return mask;
 }
 
-static bool has_committed(const struct ir_model *m) {
-  for (uint32_t p = 0; p < m->n_processes; p++)
-    for (uint32_t i = 0; !m->process[p]->is_property && i < m->process[p]->n_locations; i++)
-      if (is_committed(m->process[p], i))
-        return true;
-  return false;
-}
-
 enum { WANTED_ROOM = 160 };
 
 /* The test after a guard. Written out, for an instant compiler does not inline. */
@@ -295,7 +287,7 @@ static void location_events(struct emit *e, uint32_t i, uint32_t end) {
 void emit_process(struct emit *e, const struct ir_process *p) {
   const struct ir_action *at = e->actions->at;
   uint32_t i = e->actions->first[p->index], end = e->actions->first[p->index + 1];
-  bool committed = has_committed(e->model);
+  bool committed = e->has_committed;
   if (i == end)
     return;
   emit_line(e,
@@ -361,7 +353,7 @@ void emit_successors(struct emit *e) {
   emit_line(e, "if (skip || cursor->action || cursor->choice) {");
   emit_line(e, "  run.limit = 0;");
   emit_line(e, "  if (!cursor->action && !cursor->choice) run.sieve = run.capacity;\n  }");
-  for (uint32_t p = 0; has_committed(m) && p < m->n_processes; p++)
+  for (uint32_t p = 0; e->has_committed && p < m->n_processes; p++)
     if (!m->process[p]->is_property)
       committed_test(e, m->process[p]);
   for (uint32_t p = 0; p < m->n_processes; p++)
