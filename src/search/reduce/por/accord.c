@@ -104,9 +104,9 @@ static struct elements elements_of(const struct related_keys *keys, uint32_t num
 
 /* ---- guards ------------------------------------------------------------------------------ */
 
-static void open_guard(const struct related *r, struct alter *a, uint32_t guard,
+static void open_guard(struct related *r, struct alter *a, uint32_t guard,
                        const struct elements *e) {
-  *a = (struct alter){.shape = r->shape, .guard = &r->control->guard[guard]};
+  *a = (struct alter){.shape = r->shape, .guard = &r->control->guard[guard], .work = &r->work};
   for (uint32_t i = 0; e != NULL && i < e->keys->n; i++) {
     a->known_slot[a->n_known] = e->keys->key[i].slot;
     a->known_value[a->n_known++] = (int32_t)e->index[i] - e->keys->key[i].offset;
@@ -129,11 +129,12 @@ static bool has_touch(const struct ts_control *c, const struct ts_guard *guard, 
 }
 
 /* Whether step `by` may make one of the guards of `step` false that look at the item. */
-static bool may_disable(const struct related *r, uint32_t by, uint32_t step, uint32_t item,
+static bool may_disable(struct related *r, uint32_t by, uint32_t step, uint32_t item,
                         const struct elements *e) {
   const struct ts_control *c = r->control;
   for (uint32_t g = related_first_guard(c, step); g < related_first_guard(c, step + 1); g++) {
     struct alter a;
+    r->work += c->guard[g].n_touches;
     if (!has_touch(c, &c->guard[g], item))
       continue;
     open_guard(r, &a, g, e);
@@ -143,7 +144,13 @@ static bool may_disable(const struct related *r, uint32_t by, uint32_t step, uin
   return false;
 }
 
-static void make_guard(const struct related *r, const struct touchers *t, uint64_t *row,
+/* Charges a pass over the steps that touch an item. False: the budget is spent. */
+static bool charge(struct related *r, const struct touchers *t, uint32_t item) {
+  r->work += 1 + t->first[item + 1] - t->first[item];
+  return r->work <= RELATED_WORK;
+}
+
+static void make_guard(struct related *r, const struct touchers *t, uint64_t *row,
                        uint32_t guard, const struct elements *e) {
   const struct ts_control *c = r->control;
   const struct ts_guard *it = &c->guard[guard];
@@ -151,7 +158,7 @@ static void make_guard(const struct related *r, const struct touchers *t, uint64
   open_guard(r, &a, guard, e);
   for (uint32_t i = 0; i < it->n_touches; i++) {
     const struct ts_touch *touch = &c->guard_touch[it->first_touch + i];
-    if (!looks_at(&a, touch->item))
+    if (!looks_at(&a, touch->item) || !charge(r, t, touch->item))
       continue;
     for (uint32_t k = t->first[touch->item]; k < t->first[touch->item + 1]; k++)
       if ((c->touch[t->touch[k]].ways & touch->ways) && !bits_test(row, t->step[k]) &&
@@ -190,9 +197,8 @@ static bool only_writes(unsigned ways) {
 }
 
 /* Whether two steps mind each other's ways to touch an item, which do not go together. */
-static bool mind(const struct related *r, uint32_t step, const struct ts_touch *touch,
-                 unsigned ways, uint32_t other, const struct ts_touch *others,
-                 const struct elements *e) {
+static bool mind(struct related *r, uint32_t step, const struct ts_touch *touch, unsigned ways,
+                 uint32_t other, const struct ts_touch *others, const struct elements *e) {
   if (touch->item >= r->control->n_slot_items)
     return true;
   if (only_tests(touch, ways) && only_writes(others->ways))
@@ -202,13 +208,25 @@ static bool mind(const struct related *r, uint32_t step, const struct ts_touch *
   return true;
 }
 
-static void make_meets(const struct related *r, const struct touchers *t, uint64_t *row,
+/* True if no other process touches the item. Its list is ordered by process. */
+static bool is_private(const struct ts_control *c, const struct touchers *t, uint32_t item,
+                       uint32_t process) {
+  const uint32_t first = t->first[item], end = t->first[item + 1];
+  return first == end || (c->step[t->step[first]].process == process &&
+                          c->step[t->step[end - 1]].process == process);
+}
+
+static void make_meets(struct related *r, const struct touchers *t, uint64_t *row,
                        uint32_t step, const struct elements *e) {
   static const unsigned conflicts[] = TS_TOUCH_CONFLICTS;
   const struct ts_control *c = r->control;
   const struct ts_step *it = &c->step[step];
   for (uint32_t i = c->first_touch[step]; i < c->first_touch[step + 1]; i++) {
     const struct ts_touch *touch = &c->touch[i];
+    if (is_private(c, t, touch->item, it->process) || !charge(r, t, touch->item))
+      continue;
+    if (e != NULL && touch->picked != 0)
+      r->work += c->first_pick[step + 1] - c->first_pick[step];
     unsigned ways = ways_of(c, step, touch, e);
     unsigned against = ts_touch_against(ways, conflicts) & ~(unsigned)touch->apart;
     for (uint32_t k = t->first[touch->item]; k < t->first[touch->item + 1]; k++) {
@@ -224,15 +242,17 @@ static void make_meets(const struct related *r, const struct touchers *t, uint64
       bits_set(row, i);
 }
 
-static void add_touchers(const struct related *r, const struct touchers *t, uint64_t *row,
+static void add_touchers(struct related *r, const struct touchers *t, uint64_t *row,
                          uint32_t item, unsigned ways) {
+  if (ways == 0 || !charge(r, t, item))
+    return;
   for (uint32_t i = t->first[item]; i < t->first[item + 1]; i++)
     if (r->control->touch[t->touch[i]].ways & ways)
       bits_set(row, t->step[i]);
 }
 
 /* What may enable a step, by all that its guard touches. */
-static void make_waits(const struct related *r, const struct touchers *t, uint64_t *waits,
+static void make_waits(struct related *r, const struct touchers *t, uint64_t *waits,
                        uint64_t *filled, uint32_t step) {
   static const unsigned enables[] = TS_TOUCH_ENABLES;
   const struct ts_control *c = r->control;
@@ -251,9 +271,9 @@ static uint64_t *row_of(const struct related *r, const struct related_rows *rows
   return rows->at + (size_t)i * r->words;
 }
 
-static void make_rows(const struct related *r, const struct touchers *t) {
+static void make_rows(struct related *r, const struct touchers *t) {
   const struct ts_control *c = r->control;
-  for (uint32_t k = 0; k < c->n_steps; k++) {
+  for (uint32_t k = 0; k < c->n_steps && r->work <= RELATED_WORK; k++) {
     const struct related_keys *keys = &r->step_keys[k];
     make_waits(r, t, row_of(r, &r->waits, k), row_of(r, &r->filled, k), k);
     make_meets(r, t, row_of(r, &r->meets, k), k, NULL);
@@ -262,7 +282,7 @@ static void make_rows(const struct related *r, const struct touchers *t) {
       make_meets(r, t, row_of(r, &r->meets, keys->first + i), k, &e);
     }
   }
-  for (uint32_t g = 0; g < related_guards(c); g++) {
+  for (uint32_t g = 0; g < related_guards(c) && r->work <= RELATED_WORK; g++) {
     const struct related_keys *keys = &r->guard_keys[g];
     make_guard(r, t, row_of(r, &r->guard, g), g, NULL);
     for (uint32_t i = 0; i < related_elements(keys); i++) {
@@ -311,5 +331,7 @@ bool accord_make(struct related *r) {
   budget_free(r->budget, BUDGET_OTHER, t.first, items);
   budget_free(r->budget, BUDGET_OTHER, t.step, list);
   budget_free(r->budget, BUDGET_OTHER, t.touch, list);
+  if (r->work > RELATED_WORK)
+    related_drop_rows(r);
   return fine;
 }

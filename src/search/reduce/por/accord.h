@@ -6,7 +6,7 @@
 #include "search/reduce/por/relations.h"
 
 /* Finds out which indices the rows of steps and guards depend on, and fills these and the rows
- * in. False if the budget is exhausted. */
+ * in, or drops all rows if that takes more than RELATED_WORK. False if memory is exhausted. */
 bool accord_make(struct related *);
 
 #endif

@@ -14,10 +14,10 @@
 
 #include <string.h>
 
-#define WORK_MOST UINT64_C(2000000000) /* locations times steps: seconds */
-#define PART_MOST 16u                  /* of the budget, for the tables while they are made */
+#define WORK_MOST UINT64_C(100000000) /* words and locations looked at */
+#define PART_MOST 16u                 /* of the budget, for the tables while they are made */
 
-enum { NOBODY = 0, MANY = UINT32_MAX, EMPTY = 0, ALL = 1 };
+enum { NOBODY = 0, MANY = UINT32_MAX };
 
 struct making {
   struct conflict *conflict;
@@ -33,6 +33,7 @@ struct making {
   uint64_t *seen, *row;
   uint32_t *place, places; /* of each set by its hash, its number + 1; a power of two */
   uint32_t *open;
+  uint64_t work;
 };
 
 /* ---- memory ------------------------------------------------------------------------ */
@@ -145,6 +146,7 @@ static void begin_back(struct making *m, uint32_t location, uint32_t *n) {
 static void go_back(struct making *m, uint32_t n) {
   while (n > 0) {
     uint32_t at = m->open[--n];
+    m->work += 1 + m->first_pred[at + 1] - m->first_pred[at];
     for (uint32_t i = m->first_pred[at]; i < m->first_pred[at + 1]; i++)
       begin_back(m, m->pred[i], &n);
   }
@@ -163,7 +165,7 @@ static void go_back_from_steps(struct making *m, const uint64_t *row, uint32_t p
   uint32_t n = 0;
   memset(m->seen, 0, m->conflict->words * sizeof *m->seen);
   for (uint32_t w = 0; w < m->related->words; w++)
-    for (uint64_t rest = row[w]; rest != 0; rest &= rest - 1) {
+    for (uint64_t rest = row[w]; rest != 0; rest &= rest - 1, m->work++) {
       const struct ts_step *step = &m->control->step[64 * w + (uint32_t)__builtin_ctzll(rest)];
       if (step->process != process)
         begin_back(m, step->from, &n);
@@ -186,6 +188,7 @@ static void add_touch(struct making *m, uint32_t location, const struct ts_touch
     if (!*gone)
       go_back_from(m, location);
     *gone = true;
+    m->work += m->conflict->words;
     bits_unite(m->conflict->words, set, m->seen);
   }
 }
@@ -193,7 +196,7 @@ static void add_touch(struct making *m, uint32_t location, const struct ts_touch
 /* The last locations first: they are reached from most others. */
 static void find_where(struct making *m) {
   const struct ts_control *c = m->control;
-  for (uint32_t l = c->n_locations; l-- > 0;) {
+  for (uint32_t l = c->n_locations; l-- > 0 && m->work <= WORK_MOST;) {
     bool gone = false;
     for (uint32_t s = c->first_step[l]; s < c->first_step[l + 1]; s++) {
       if (c->step[s].flags & TS_STEP_WAITS)
@@ -238,10 +241,13 @@ static bool make_room(struct conflict *c) {
   return true;
 }
 
-/* The number of the set in `row`, which may be a new one; false: no memory. */
+/* The number of the set in `row`, which may be a new one; false: no memory, or too much work.
+ * A new set is charged for fold_locations(), too. */
 static bool keep_row(struct making *m, uint32_t *number) {
   struct conflict *c = m->conflict;
   size_t bytes = c->words * sizeof *c->set;
+  if (m->work > WORK_MOST)
+    return false;
   uint32_t i = hash_of(m->row, c->words) & (m->places - 1);
   for (; m->place[i] != 0; i = (i + 1) & (m->places - 1))
     if (memcmp(conflict_set(c, m->place[i] - 1), m->row, bytes) == 0) {
@@ -253,6 +259,7 @@ static bool keep_row(struct making *m, uint32_t *number) {
   memcpy(c->set + c->n_sets * c->words, m->row, bytes);
   *number = (uint32_t)c->n_sets++;
   m->place[i] = *number + 1;
+  m->work += m->control->n_locations;
   return true;
 }
 
@@ -260,8 +267,10 @@ static bool keep_row(struct making *m, uint32_t *number) {
  * conflicts with them. */
 static void add_where(struct making *m, uint32_t item, unsigned ways, uint64_t *sets) {
   for (uint32_t way = 0; way < TS_TOUCH_WAYS && m->shared[item] != TS_NONE; way++)
-    if (ways >> way & 1)
+    if (ways >> way & 1) {
       bits_unite(m->conflict->words, m->row, set_of(m, sets, m->shared[item], way));
+      m->work += m->conflict->words;
+    }
 }
 
 static bool is_watched(const struct ts_control *c, uint32_t step) {
@@ -401,35 +410,18 @@ static bool make_sets(struct making *m) {
   return make_guard_sets(m);
 }
 
-/* Without tables: everything conflicts with everything. */
-static bool make_no_sets(struct making *m) {
-  uint32_t number;
-  memset(m->row, 0, m->conflict->words * sizeof *m->row);
-  bool fine = keep_row(m, &number);
-  memset(m->row, 0xFF, m->conflict->words * sizeof *m->row);
-  fine = fine && keep_row(m, &number);
-  for (uint32_t s = 0; s < m->control->n_steps && fine; s++)
-    m->conflict->disabled[s] = m->conflict->filled[s] = number;
-  for (uint32_t i = 0; i < m->related->n_meets && fine; i++)
-    m->conflict->enabled[i] = number;
-  for (uint32_t i = 0; i < m->related->n_guards && fine; i++)
-    m->conflict->waits[i] = number;
-  return fine;
-}
-
 /* ---- all ------------------------------------------------------------------------------- */
 
-/* Where and how each item is touched; false: it would take too much, or (*fine) no memory. */
-static bool make_items(struct making *m, bool *fine) {
-  const struct ts_control *c = m->control;
+/* Where and how each item is touched; false: no memory, or too much work. */
+static bool make_items(struct making *m) {
   number_shared(m);
-  if (where_bytes(m) > budget_limit(m->budget) / PART_MOST ||
-      (uint64_t)c->n_locations * c->n_steps > WORK_MOST)
+  m->work +=
+      where_bytes(m) > budget_limit(m->budget) / PART_MOST ? WORK_MOST + 1 : 4 * where_bytes(m);
+  if (m->work > WORK_MOST)
     return false;
   m->where = budget_alloc(m->budget, BUDGET_OTHER, where_bytes(m));
   m->meets = budget_alloc(m->budget, BUDGET_OTHER, where_bytes(m));
-  *fine = m->where != NULL && m->meets != NULL;
-  if (!*fine)
+  if (m->where == NULL || m->meets == NULL)
     return false;
   find_where(m);
   find_meets(m);
@@ -437,16 +429,13 @@ static bool make_items(struct making *m, bool *fine) {
 }
 
 static bool make_all(struct making *m) {
-  const struct ts_control *c = m->control;
-  bool fine = open_making(m), known;
-  if (!fine)
-    return false;
-  make_preds(m);
-  if (m->related->words == 0)
-    known = make_items(m, &fine);
-  else
-    known = n_rows(m) * (c->n_locations + (uint64_t)n_preds(c)) <= WORK_MOST;
-  return known ? make_sets(m) : fine && make_no_sets(m);
+  m->work = (n_rows(m) - m->control->n_steps) * 4 * m->conflict->words; /* of keep_row() */
+  bool made = m->work <= WORK_MOST && open_making(m);
+  if (made)
+    make_preds(m);
+  made = made && (m->related->words > 0 || make_items(m)) && make_sets(m);
+  m->conflict->is_abandoned = !made && m->work > WORK_MOST;
+  return made || m->conflict->is_abandoned;
 }
 
 static size_t guard_bytes(const struct related *related) {

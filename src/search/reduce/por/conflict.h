@@ -28,10 +28,10 @@ struct conflict {
                                           * another message than there is */
   uint32_t
       *waits; /* by guard: those from which something can be reached that may make it true */
+  bool is_abandoned; /* the work budget ran out: the sets are incomplete and must not be used */
 };
 
-/* NULL if the budget is exhausted. Facts so large that the tables would take too long are no
- * facts: then each step conflicts with everything. */
+/* NULL if the budget is exhausted. The result may be abandoned; see coarse_sets.h. */
 struct conflict *conflict_open(const struct related *, struct budget *);
 void conflict_close(struct conflict *);
 

@@ -6,6 +6,7 @@
  */
 #include "search/reduce/por/guard_effects.h"
 
+enum { OPEN_WORK = 8 }; /* the cost of setting up a guard */
 enum { RANGE_MOST = 64, TRIES_MOST = 1024, VALUES = 3 * ALTER_CONSTS + 3 };
 
 /* ---- what a guard looks at --------------------------------------------------------------- */
@@ -107,6 +108,7 @@ void alter_open(struct alter *a) {
   const struct ts_term *term = a->shape->control->term + a->guard->first_term;
   struct operand stack[TS_TERM_DEPTH] = {{SORT_KNOWN, 0}};
   uint32_t n = 0;
+  *a->work += OPEN_WORK + 2 * (uint64_t)a->guard->n_terms;
   a->n = a->n_consts = 0;
   a->is_simple = true;
   a->fine = add_const(a, 0);
@@ -122,6 +124,7 @@ static int value_of(const struct alter *a, const int32_t *value) {
   const struct ts_term *term = a->shape->control->term + a->guard->first_term;
   int32_t stack[TS_TERM_DEPTH] = {0};
   uint32_t n = 0;
+  *a->work += 2 * (uint64_t)a->guard->n_terms;
   for (uint32_t i = 0; i < a->guard->n_terms; i++, term++) {
     if (term->kind != TS_TERM_SLOT && term->kind != TS_TERM_ELEMENT) {
       n = ts_term_apply(term, stack, n);
@@ -147,10 +150,12 @@ static int value_of(const struct alter *a, const int32_t *value) {
 /* What a step may do to a slot. */
 enum deed { DEED_NOTHING, DEED_RANGE, DEED_ANY };
 
-static enum deed deed_of(const struct ts_control *c, uint32_t step, uint32_t slot,
+static enum deed deed_of(const struct alter *a, uint32_t step, uint32_t slot,
                          const struct ts_touch **touch) {
+  const struct ts_control *c = a->shape->control;
   *touch = c->touch;
   for (uint32_t i = c->first_touch[step]; i < c->first_touch[step + 1]; i++) {
+    ++*a->work;
     *touch = &c->touch[i];
     if ((*touch)->item != slot)
       continue;
@@ -244,13 +249,14 @@ bool alter_may(const struct alter *a, uint32_t step, bool to) {
   if (!a->fine || a->n == 0)
     return true;
   if (a->n == 1) {
-    enum deed deed = deed_of(c, step, a->slot[0], &touch);
+    enum deed deed = deed_of(a, step, a->slot[0], &touch);
     return deed == DEED_ANY || (deed == DEED_RANGE && becomes(a, touch, to));
   }
+  *a->work += c->first_touch[step + 1] - c->first_touch[step];
   if (!a->is_simple || is_part(c, step))
     return true;
   for (uint32_t i = 0; i < a->n; i++) {
-    enum deed deed = deed_of(c, step, a->slot[i], &touch);
+    enum deed deed = deed_of(a, step, a->slot[i], &touch);
     make_trial(a, a->slot[i], deed, touch, &trial[i]);
     tries *= (uint64_t)trial[i].n_before * (1 + trial[i].n_after);
   }

@@ -15,6 +15,7 @@ enum { ALTER_SLOTS = 4, ALTER_CONSTS = 6, ALTER_KNOWN = 2 };
 struct alter {
   const struct ts_shape *shape;
   const struct ts_guard *guard;
+  uint64_t *work; /* counts the terms and touches that are looked at */
   uint32_t n_known, known_slot[ALTER_KNOWN];
   int32_t known_value[ALTER_KNOWN];
   /* Filled in: */

@@ -19,9 +19,9 @@
 
 #include "search/reduce/por/accord.h"
 #include "search/reduce/por/choice_cache.h"
+#include "search/reduce/por/coarse_sets.h"
 #include "search/reduce/por/dependencies.h"
 #include "search/reduce/por/local_steps.h"
-#include "search/reduce/por/location_sets.h"
 #include "search/reduce/por/process_view.h"
 #include "search/reduce/por/stubborn.h"
 
@@ -125,8 +125,8 @@ static struct reduction *por_open(const struct reduction_config *config) {
   r->view.slot += r->control->first_slot;
   r->related = related_open(r->shape, r->budget);
   if (r->related != NULL && accord_make(r->related))
-    r->conflict = conflict_open(r->related, r->budget);
-  if (r->conflict != NULL && fold_locations(r->conflict))
+    r->conflict = coarse_sets_open(r->related, r->budget);
+  if (r->conflict != NULL)
     r->stubborn = stubborn_open(r->related, r->conflict, r->budget);
   if (r->conflict != NULL && r->stubborn != NULL && open_rooms(r) &&
       present_open(&r->present, r->conflict, r->budget) &&

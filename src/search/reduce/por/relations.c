@@ -7,6 +7,8 @@
 
 #include "base/bits.h"
 
+#include <string.h>
+
 enum { STEPS_MOST = 4096 }; /* of a model, for the rows take room for the square of it */
 
 /* ---- memory ---------------------------------------------------------------------------- */
@@ -22,6 +24,14 @@ static void close_rows(struct related *r, struct related_rows *rows) {
   if (rows->at == NULL)
     return;
   budget_free(r->budget, BUDGET_OTHER, rows->at, (size_t)rows->n * r->words * sizeof *rows->at);
+  rows->at = NULL;
+}
+
+static void close_all_rows(struct related *r) {
+  struct related_rows *rows[] = {&r->meets, &r->waits, &r->filled,
+                                 &r->guard, &r->into,  &r->ahead};
+  for (uint32_t i = 0; i < sizeof rows / sizeof *rows; i++)
+    close_rows(r, rows[i]);
 }
 
 static uint64_t *row_of(const struct related *r, const struct related_rows *rows, uint32_t i) {
@@ -51,16 +61,22 @@ static size_t keys_bytes(uint32_t n) {
 void related_close(struct related *r) {
   if (r == NULL)
     return;
-  struct related_rows *rows[] = {&r->meets, &r->waits, &r->filled,
-                                 &r->guard, &r->into,  &r->ahead};
-  for (uint32_t i = 0; i < sizeof rows / sizeof *rows; i++)
-    close_rows(r, rows[i]);
+  close_all_rows(r);
   budget_free(r->budget, BUDGET_OTHER, r->first_action, first_bytes(r));
   budget_free(r->budget, BUDGET_OTHER, r->action, action_bytes(r));
   budget_free(r->budget, BUDGET_OTHER, r->channel, channel_bytes(r));
   budget_free(r->budget, BUDGET_OTHER, r->step_keys, keys_bytes(r->control->n_steps));
   budget_free(r->budget, BUDGET_OTHER, r->guard_keys, keys_bytes(related_guards(r->control)));
   budget_free(r->budget, BUDGET_OTHER, r, sizeof *r);
+}
+
+void related_drop_rows(struct related *r) {
+  close_all_rows(r);
+  r->words = 0;
+  r->n_meets = r->control->n_steps;
+  r->n_guards = related_guards(r->control);
+  memset(r->step_keys, 0, keys_bytes(r->n_meets));
+  memset(r->guard_keys, 0, keys_bytes(r->n_guards));
 }
 
 static bool open_all(struct related *r) {
@@ -106,9 +122,11 @@ static bool contains(const struct related *r, const uint64_t *all, const uint64_
  * is added any more. */
 static void make_ahead(struct related *r) {
   const struct ts_control *c = r->control;
+  const uint32_t n_targets = c->n_steps + c->starts.start[c->n_steps];
   bool again = true;
-  while (again) {
+  while (again && r->work <= RELATED_WORK) {
     again = false;
+    r->work += (uint64_t)n_targets * (1 + r->words / 4);
     for (uint32_t l = c->n_locations; l-- > 0;) {
       uint64_t *row = row_of(r, &r->ahead, l);
       for (uint32_t i = c->first_step[l]; i < c->first_step[l + 1]; i++) {

@@ -20,7 +20,10 @@ struct related_rows {
   uint32_t n;
 };
 
-enum { RELATED_KEYS = 2 };
+enum {
+  RELATED_KEYS = 2,
+  RELATED_WORK = 60000000 /* operations for making all rows; beyond it there are none */
+};
 
 /* The indices that the row of a step or a guard depends on. */
 struct related_keys {
@@ -37,7 +40,8 @@ struct related {
   const struct ts_shape *shape;
   const struct ts_control *control;
   struct budget *budget;
-  uint32_t words; /* of a row; 0: there are too many steps, and no rows */
+  uint32_t words; /* of a row; 0: too many steps or too much work, and no rows */
+  uint64_t work;  /* spent on the rows */
   struct related_keys *step_keys, *guard_keys;
   uint32_t n_meets, n_guards;      /* rows, with those for elements */
   struct related_rows meets;       /* by step: what does not accord with it */
@@ -54,6 +58,9 @@ struct related {
 /* But for what accord.c fills in. NULL if the budget is exhausted. */
 struct related *related_open(const struct ts_shape *, struct budget *);
 void related_close(struct related *); /* NULL: nothing happens */
+
+/* Frees all rows; dependence is then judged by items alone. */
+void related_drop_rows(struct related *);
 
 /* Room for n rows, which related_close() gives back. False if the budget is exhausted. */
 bool related_open_rows(struct related *, struct related_rows *, uint32_t n);

@@ -1,0 +1,119 @@
+/* coarse_sets.c - fallbacks for conflict sets that take too much work.
+ *
+ * Sets of locations take time in the product of steps and locations. The first fallback
+ * computes them for a model in which each process has one location that offers all its steps: a
+ * process then conflicts wherever it is, which loses little if its control graph is a cycle. In
+ * the second fallback every step conflicts with everything. Both only enlarge the sets, which
+ * is sound.
+ */
+#include "search/reduce/por/coarse_sets.h"
+
+#include "search/reduce/por/location_sets.h"
+
+#include <string.h>
+
+/* A control with one location per process. */
+struct collapsed {
+  struct ts_control control;
+  struct ts_process *process;
+  struct ts_step *step;
+  uint32_t *first_step;
+};
+
+/* Processes are numbered in the order of their locations. */
+static void collapse(struct collapsed *to, const struct ts_control *from) {
+  for (uint32_t p = 0; p < from->n_processes; p++) {
+    to->process[p] = (struct ts_process){.first = p, .n_locations = 1, .initial = p};
+    to->first_step[p] = from->first_step[from->process[p].first];
+  }
+  to->first_step[from->n_processes] = from->n_steps;
+  for (uint32_t s = 0; s < from->n_steps; s++) {
+    const uint32_t p = from->step[s].process;
+    to->step[s] = (struct ts_step){p, p, p, from->step[s].flags};
+  }
+  to->control = *from;
+  to->control.n_locations = from->n_processes;
+  to->control.process = to->process;
+  to->control.step = to->step;
+  to->control.first_step = to->first_step;
+}
+
+static void fill(uint32_t *set, uint32_t n, uint32_t number) {
+  for (uint32_t i = 0; i < n; i++)
+    set[i] = number;
+}
+
+/* Replaces the sets by two, the empty and the full one, and gives each step the full one. */
+static bool conflict_with_all(struct conflict *c) {
+  const size_t bytes = c->words * sizeof *c->set;
+  budget_free(c->budget, BUDGET_OTHER, c->set, c->most_sets * bytes);
+  c->set = budget_alloc(c->budget, BUDGET_OTHER, 2 * bytes);
+  c->n_sets = c->most_sets = c->set == NULL ? 0 : 2;
+  if (c->set == NULL)
+    return false;
+  memset(c->set + c->words, 0xFF, bytes);
+  fill(c->enabled, c->related->n_meets, 1);
+  fill(c->disabled, c->control->n_steps, 1);
+  fill(c->filled, c->control->n_steps, 1);
+  fill(c->waits, c->related->n_guards, 1);
+  c->is_abandoned = false;
+  return true;
+}
+
+/* Turns sets of the collapsed control into sets of the real one. */
+static bool expand(struct conflict *c, const struct related *related) {
+  const struct ts_control *real = related->control;
+  uint32_t *bit =
+      budget_alloc(c->budget, BUDGET_OTHER, (real->n_locations + (size_t)1) * sizeof *bit);
+  if (bit == NULL)
+    return false;
+  for (uint32_t p = 0; p < real->n_processes; p++)
+    fill(bit + real->process[p].first, real->process[p].n_locations, c->bit[p]);
+  budget_free(c->budget, BUDGET_OTHER, c->bit, (real->n_processes + (size_t)1) * sizeof *bit);
+  c->bit = bit;
+  c->related = related;
+  c->control = real;
+  return true;
+}
+
+static struct conflict *open_collapsed(const struct related *related,
+                                       const struct ts_control *control,
+                                       struct budget *budget) {
+  struct related by_items = *related;
+  by_items.control = control;
+  by_items.words = 0;
+  struct conflict *c = conflict_open(&by_items, budget);
+  if (c == NULL ||
+      ((!c->is_abandoned || conflict_with_all(c)) && fold_locations(c) && expand(c, related)))
+    return c;
+  conflict_close(c);
+  return NULL;
+}
+
+static struct conflict *open_by_process(const struct related *related, struct budget *budget) {
+  const struct ts_control *control = related->control;
+  const size_t processes = control->n_processes + (size_t)1,
+               steps = control->n_steps + (size_t)1;
+  struct conflict *c = NULL;
+  struct collapsed k = {
+      .process = budget_alloc(budget, BUDGET_OTHER, processes * sizeof *k.process),
+      .step = budget_alloc(budget, BUDGET_OTHER, steps * sizeof *k.step),
+      .first_step = budget_alloc(budget, BUDGET_OTHER, processes * sizeof *k.first_step)};
+  if (k.process != NULL && k.step != NULL && k.first_step != NULL) {
+    collapse(&k, control);
+    c = open_collapsed(related, &k.control, budget);
+  }
+  budget_free(budget, BUDGET_OTHER, k.process, processes * sizeof *k.process);
+  budget_free(budget, BUDGET_OTHER, k.step, steps * sizeof *k.step);
+  budget_free(budget, BUDGET_OTHER, k.first_step, processes * sizeof *k.first_step);
+  return c;
+}
+
+struct conflict *coarse_sets_open(const struct related *related, struct budget *budget) {
+  struct conflict *c = conflict_open(related, budget);
+  if (c == NULL || (!c->is_abandoned && fold_locations(c)))
+    return c;
+  const bool is_abandoned = c->is_abandoned;
+  conflict_close(c);
+  return is_abandoned ? open_by_process(related, budget) : NULL;
+}
