@@ -2,6 +2,7 @@
 """Random Promela models must get the same verdicts with a reduction as without.
 
     random_verdicts.py [--cairn PROGRAM] [--count N] [--first SEED] [--jobs N] [--reduce NAMES] [--facts] [--plan]
+                       [--fallbacks]
     random_verdicts.py --show SEED
 
 random_model.py avoids what Spin cannot judge (endless and failing steps), and most of its models end or fail
@@ -12,6 +13,7 @@ location: rendezvous, timeout, else, unless and provided. Some have endless atom
 Each model is asked for safety (also with --keep-going, comparing unreached statements), and for a formula
 and for progress under each fairness. --facts runs --check merge in place of the reduced search.
 --plan runs the automatic plan, with a first stage of a few states, and also asks for several formulas at once.
+--fallbacks adds atomic sequences, and idle processes that exhaust one of the analyses' work budgets.
 """
 import argparse
 import collections
@@ -47,16 +49,33 @@ FORMULAS = ["<> done", "<> done", "<> done", "[] <> g", "<> [] !g", "[] (g -> <>
 # Changes no verdict, but makes the plain search large, and so gives the first probe a large allowance.
 NOISE = "active [12] proctype N() { bit b; if :: b = 1 :: skip fi; b = 0; end: false }\n"
 FAIRNESS = ("none", "weak", "strong")
+REPEAT = ("#define R4(s) s; s; s; s\n#define R32(s) R4(R4(s)); R4(R4(s))\n"
+          "#define R512(s) R4(R4(R32(s)))\n#define IDLE(n) active [n] proctype Pad() { end: false;\n")
+# The fallback that each forces (docs/compiling.md): (declarations, further options).
+LONG_SEQUENCE = "IDLE(1) atomic { R512(skip) } }"
+PADDINGS = [
+    (LONG_SEQUENCE, []),  # only steps that begin an event include their sequence
+    ("byte u[64], v; IDLE(2) R512(u[v]++) }", []),  # no step relations
+    (LONG_SEQUENCE, []),
+    ("byte u[9000]; short v; IDLE(2) u[v] = 0; R4(R512(skip)) }", []),  # conflicts by process
+    (LONG_SEQUENCE, []),
+    ("byte u[60000]; int v; IDLE(2) u[v] = 0; R4(R512(skip)) }", ["--memory", "64M"]),  # all conflict
+    ("bit u; IDLE(1) atomic { R4(R512(u)) } }", []),  # no facts
+]
 
 
 class Model:
-    def __init__(self, seed):
+    def __init__(self, seed, fallbacks=False):
         self.r = random.Random(seed)
+        self.fallbacks, self.options = fallbacks, []
         self.features = [name for name, chance in CHANCE.items() if self.r.random() < chance]
         if "endless" in self.features and self.r.random() < 0.5:
             self.features.append("assertion")
         self.text = HEAD + "".join(self.process(i) for i in range(self.r.choice([2, 3, 3])))
         self.formula = self.r.choice(FORMULAS)
+        if fallbacks:
+            padding, self.options = PADDINGS[seed % len(PADDINGS)]
+            self.text = REPEAT + padding + "\n" + self.text
 
     def visible(self):
         r = self.r
@@ -69,6 +88,9 @@ class Model:
             if r.random() < 0.08:
                 step = "if :: %s :: else fi" % r.choice(["g", "!h", "r!0"])
             steps += [step] + r.choices(PRIVATE, k=r.choice([0, 1, 1, 2]))
+        if self.fallbacks and r.random() < 0.6:
+            steps += [self.visible(), r.choice(PRIVATE), r.choice(SHARED)]
+            return "atomic { %s }" % "; ".join(steps)
         if r.random() < 0.08:
             return "skip; { %s } unless { %s }" % ("; ".join(steps), r.choice(["g", "x", "r?x", "timeout"]))
         return "; ".join(steps)
@@ -125,8 +147,8 @@ def claim_verdicts(answer):
 
 
 def compare(args, seed):
-    model, wrong, seen = Model(seed), [], collections.Counter()
-    other = ["--check", "merge"] if args.facts else ["--reduce", args.reduce]
+    model, wrong, seen = Model(seed, args.fallbacks), [], collections.Counter()
+    other = ["--check", "merge"] if args.facts else ["--reduce", args.reduce, *model.options]
     questions = list(model.questions())
     if args.plan:
         other = ["--plan", "auto", "--plan-after", str(1 + seed % 8)]
@@ -168,10 +190,11 @@ def main():
     parser.add_argument("--reduce", default="auto")
     parser.add_argument("--facts", action="store_true")
     parser.add_argument("--plan", action="store_true")
+    parser.add_argument("--fallbacks", action="store_true")
     parser.add_argument("--show", type=int)
     args = parser.parse_args()
     if args.show is not None:
-        print(Model(args.show).text, end="")
+        print(Model(args.show, args.fallbacks).text, end="")
         return 0
     passed, failed, total = 0, 0, collections.Counter()
     with concurrent.futures.ThreadPoolExecutor(args.jobs) as pool:
