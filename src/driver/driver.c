@@ -160,11 +160,8 @@ static void note_spent(struct driver *d) {
 static void run(struct driver *d) {
   if (setjmp(d->spent) != 0) {
     note_spent(d);
-  } else if (load(d)) {
-    if (runner_run(&d->job))
-      finish(d);
-    else if (!job_is_refused(&d->job))
-      note_spent(d);
+  } else if (load(d) && runner_run(&d->job)) {
+    finish(d);
   }
   if (d->loaded.arena != NULL)
     arena_guard_last(d->loaded.arena, NULL);

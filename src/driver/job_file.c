@@ -65,7 +65,9 @@ static bool take_result(struct job *job, struct sink *sink) {
   const struct job_request request = take_search(job, sink);
   struct variant_key key;
   sink_take(sink, &key, sizeof key);
+  job->variants.has_answer = true;
   struct attempt *a = sink_is_fine(sink) ? job_begin(job, &request, &key) : NULL;
+  job->variants.has_answer = false;
   if (a == NULL)
     return false;
   job->outer = a;

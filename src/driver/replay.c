@@ -16,7 +16,9 @@ static bool open_unreduced(struct attempt *a, struct variants *variants, struct 
   struct variant_key key = a->variant->key;
   key.reductions &= ~(uint32_t)IR_DEAD;
   key.control = 0;
+  variants->has_answer = true;
   a->unreduced = variants_take(variants, key, NULL);
+  variants->has_answer = false;
   if (a->unreduced == NULL)
     return false;
   const struct loaded *l = a->unreduced->loaded;

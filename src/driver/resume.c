@@ -6,6 +6,7 @@
  * chosen.
  */
 #include "driver/resume.h"
+#include "driver/load/applicable.h"
 #include "options/errors.h"
 #include "options/settings.h"
 
@@ -181,7 +182,7 @@ const char *resume_compare(struct checkpoint *file, const struct plan *p) {
     why = read_side(&saved, p, p->o);
   for (uint32_t i = 0; why == NULL && i < typed->n_given; i++) {
     const struct option_given *given = &typed->given[i];
-    if (settings_has(given->option) && !loaded_ignores(p->loaded, given->option) &&
+    if (settings_has(given->option) && !applicable_is_ignored(p->loaded, given->option) &&
         !agrees(p, given, &asked, &saved))
       why = checkpoint_mismatch(file, p->loaded->arena,
                                 arena_printf(p->loaded->arena,

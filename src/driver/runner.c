@@ -23,6 +23,12 @@ static bool is_due(const struct job *job, uint32_t task) {
   return goes_on(job) && job_is_open(job, task) && job->task[task].failure == NULL;
 }
 
+static enum search_limit stop_of(const struct job *job) {
+  if (clock_stop_requested())
+    return SEARCH_INTERRUPTED;
+  return job->deadline > 0 && clock_now() >= job->deadline ? SEARCH_TIME : SEARCH_NO_LIMIT;
+}
+
 static void search_first(struct job *job) {
   for (uint32_t i = 0; i < job->plan->n_tasks && pauses_allow_restart(job); i++) {
     if (!is_due(job, i) || job->task[i].effort.first > 0 ||
@@ -43,10 +49,7 @@ static void search_main(struct job *job, uint32_t task, double seconds) {
   if (job->task[task].failure == NULL || !job_reduces(job, task) || is_resumed)
     return;
   job->task[task].failure = NULL;
-  if (clock_stop_requested())
-    job->ending = SEARCH_INTERRUPTED;
-  else if (job->deadline > 0 && clock_now() >= job->deadline)
-    job->ending = SEARCH_TIME;
+  job->ending = stop_of(job);
   if (goes_on(job)) {
     job->is_unreduced = true;
     pauses_search_main(job, task, seconds);
@@ -81,21 +84,22 @@ static void search_all_main(struct job *job) {
   }
 }
 
-/* The search in the checkpoint comes before all others. */
-static bool resume(struct job *job) {
+/* The search in the checkpoint comes before all others: if it cannot begin, the job ends. */
+static void resume(struct job *job) {
   uint32_t task;
   enum plan_stage stage;
-  if (!job_file_take(job, &task, &stage))
-    return false;
-  plan_begin(job->plan, &job->plan->task[0]);
-  const char *why = resume_compare(job->checkpoint, job->plan);
-  if (why != NULL)
-    return job_refuse(job, why);
-  if (stage == PLAN_FIRST)
-    pauses_search_first(job, task);
-  else
-    search_main(job, task, 0);
-  return !checkpoint_is_pending(job->checkpoint);
+  if (job_file_take(job, &task, &stage)) {
+    plan_begin(job->plan, &job->plan->task[0]);
+    const char *why = resume_compare(job->checkpoint, job->plan);
+    if (why != NULL)
+      job_refuse(job, why);
+    else if (stage == PLAN_FIRST)
+      pauses_search_first(job, task);
+    else
+      search_main(job, task, 0);
+  }
+  if (checkpoint_is_pending(job->checkpoint))
+    job->ending = stop_of(job) != SEARCH_NO_LIMIT ? stop_of(job) : SEARCH_MEMORY;
 }
 
 bool runner_run(struct job *job) {
@@ -104,11 +108,10 @@ bool runner_run(struct job *job) {
   job->checkpoint->job = job;
   progress_begin(&job->progress, job->host.terminal, NULL,
                  budget_limit(job->plan->loaded->budget));
-  const bool fine = job->checkpoint->resume == NULL || resume(job);
-  if (fine) {
-    search_first(job);
-    search_all_main(job);
-  }
+  if (job->checkpoint->resume != NULL)
+    resume(job);
+  search_first(job);
+  search_all_main(job);
   progress_end(&job->progress);
-  return fine && !job_is_refused(job);
+  return !job_is_refused(job);
 }

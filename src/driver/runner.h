@@ -5,7 +5,7 @@
 #include "driver/job.h"
 
 /* Searches until all tasks are done, or the time limit or an interrupt ends the job. False if
- * the request was refused, or its checkpoint did not fit into memory. */
+ * the request was refused. */
 bool runner_run(struct job *);
 
 #endif

@@ -55,8 +55,10 @@ static struct span first_c_text(const struct ir_embedded *c) {
 }
 
 static struct plan_obstacle obstacle(unsigned reductions, const char *cause, struct span span) {
-  return (struct plan_obstacle){reductions, cause, NULL,
-                                span.source == NULL ? (struct ts_place){0} : ir_place(span)};
+  struct plan_obstacle found = {.reductions = reductions, .cause = cause};
+  if (span.source != NULL)
+    found.place = ir_place(span);
+  return found;
 }
 
 /* The feature that switches off most. */

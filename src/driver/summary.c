@@ -88,6 +88,8 @@ static void add_obstacle(struct plan_report *report, struct plan_obstacle *list,
 static void report_plan(struct summary *s, const struct job *job) {
   static const struct plan_obstacle no_memory = {
       PLAN_POR | PLAN_MERGE | PLAN_DEAD, "the memory budget", NULL, {0}};
+  static const struct plan_obstacle too_large = {
+      PLAN_POR | PLAN_MERGE, "atomic sequences too long to analyse", NULL, {0}};
   const struct plan *plan = job->plan;
   const uint64_t small = plan->o->value[OPTION_PLAN_AFTER].number;
   struct plan_obstacle *list =
@@ -105,6 +107,8 @@ static void report_plan(struct summary *s, const struct job *job) {
       a = b;
     if (task->reductions.obstacle.reductions != 0 && !b->drops_fairness)
       add_obstacle(report, list, &task->reductions.obstacle);
+    else if (b->variant->key.control && b->variant->loaded->ts->shape->control == NULL)
+      add_obstacle(report, list, &too_large);
   }
   if (job->is_unreduced)
     add_obstacle(report, list, &no_memory);

@@ -2,7 +2,8 @@
  * another.
  *
  * What a search makes of its options is judged by the rules of src/search/rules.h, and what a
- * language has a use for by driver/load/loader.c; here is what the command line alone can say.
+ * language has a use for by driver/load/applicable.c; here is what the command line alone can
+ * say.
  */
 #include "options/options.h"
 

@@ -162,7 +162,9 @@ def check_installed_files(t):
     named = sorted(os.path.relpath(path, t.folder / "root") for path in re.findall(r'"([^"]+)"', away))
     if is_sanitized(t.cairn):  # there is no library then
         named = [path for path in named if "/lib/" not in path]
-    assert named == there, (named, there)
+    manual = f"{prefix}/share/doc/cairn"
+    assert {f"{manual}/docs/guide/tutorial.md", f"{manual}/models/lock.pml", f"{manual}/NOTICE"} <= set(there)
+    assert named == sorted({manual if path.startswith(manual + "/") else path for path in there}), (named, there)
     t.file("dinner.pml", PHILOSOPHERS)
     done = subprocess.run([t.folder / "root" / prefix / "bin" / "cairn", "check", "-q", "dinner.pml"], cwd=t.folder,
                           env=t.environment, capture_output=True, text=True)

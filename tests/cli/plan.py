@@ -118,6 +118,12 @@ def check_what_switches_a_reduction_off_is_named(t):
         assert f"because of {cause} (m.pml:{line})" in t.run("check", *words).stdout
 
 
+def check_an_analysis_that_gives_up_is_named(t):
+    t.file("m.pml", LOOSE + "active proctype Q() { end: false; atomic { %s } }" % "; ".join(["g"] * 2100))
+    assert t.check("m.pml", "--plan-after", "5")["plan"]["disabled"][0]["cause"].endswith("too long to analyse")
+    assert "too long to analyse" in t.run("check", "m.pml", "--reduce", "por").stderr
+
+
 def check_fairness_costs_the_reduction_only_where_it_matters(t):
     t.file("m.pml", LOOSE + "active proctype Q() { do :: g = g od } active proctype R() { g = 1 }")
     words = ["m.pml", "--fairness", "weak", "--plan-after", "5", "--ltl"]

@@ -48,7 +48,7 @@ class Checked:
                               stdin=subprocess.DEVNULL, capture_output=True, timeout=120)
 
     def options_of(self, command):
-        return set(re.findall(r"(?<![\w-])--?[a-z][a-z-]*", self.shell(f"cairn {command} --help").stdout))
+        return set(re.findall(r"(?<![\w-])--?[a-z][a-z-]*", self.shell(f"cairn help {command}").stdout))
 
     def fail(self, where, line, why):
         self.wrong.append(f"{where}: {line}\n    {why}")

@@ -51,7 +51,7 @@ NOISE = "active [12] proctype N() { bit b; if :: b = 1 :: skip fi; b = 0; end: f
 FAIRNESS = ("none", "weak", "strong")
 REPEAT = ("#define R4(s) s; s; s; s\n#define R32(s) R4(R4(s)); R4(R4(s))\n"
           "#define R512(s) R4(R4(R32(s)))\n#define IDLE(n) active [n] proctype Pad() { end: false;\n")
-# The fallback that each forces (docs/compiling.md): (declarations, further options).
+# The fallback that each forces (docs/internals/compiling.md): (declarations, further options).
 LONG_SEQUENCE = "IDLE(1) atomic { R512(skip) } }"
 PADDINGS = [
     (LONG_SEQUENCE, []),  # only steps that begin an event include their sequence

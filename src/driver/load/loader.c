@@ -5,13 +5,13 @@
  */
 #include "driver/load/loader.h"
 
+#include "driver/load/applicable.h"
 #include "options/errors.h"
 
 #include "base/clock.h"
 #include "base/machine.h"
 #include "base/phase.h"
 #include "base/terminal.h"
-#include "ir/embedded.h"
 #include "report/diagnostics.h"
 #include "report/number.h"
 #include "report/style.h"
@@ -186,112 +186,6 @@ static bool read_source(struct loaded *l) {
                      l->path, known);
 }
 
-/* What a language may have no use for: an option, or some of its values (a bit for each). A
- * mild one, which scripts give for models of all languages, is pointed out; others are refused.
- */
-static const struct {
-  enum option option;
-  uint64_t values; /* 0: all */
-  unsigned heeds;
-  bool mild;
-} heeded[] = {
-    {OPTION_DEFINE, 0, LANGUAGE_DEFINES, true},
-    {OPTION_SEND_FULL, 0, LANGUAGE_CHANNELS, true},
-    {OPTION_END_QUEUES, 0, LANGUAGE_CHANNELS, true},
-    {OPTION_SPIN, 0, LANGUAGE_SPIN, false},
-    {OPTION_ALLOW_C, 0, LANGUAGE_SPIN, true},
-    {OPTION_TOKEN_BITS, 0, LANGUAGE_TOKENS, false},
-    {OPTION_PROPERTY, OPTIONS_ONE_SAFE | OPTIONS_BOUNDED, LANGUAGE_TOKENS, false},
-    {OPTION_CHECK, 1 << OPTIONS_MERGE | 1 << OPTIONS_DEAD, LANGUAGE_STATEMENTS, false},
-    {OPTION_WARN, OPTIONS_TRUNCATION, LANGUAGE_STATEMENTS, true},
-    {OPTION_WARN, OPTIONS_WARN_SPIN | OPTIONS_WARN_NO_SPIN, LANGUAGE_SPIN, true},
-    {OPTION_COMPILER, 0, LANGUAGE_COMPILED, true},
-    {OPTION_NO_DEADLOCK, 0, LANGUAGE_ENDS, true},
-};
-
-bool loaded_ignores(const struct loaded *l, enum option option) {
-  for (uint32_t i = 0; i < sizeof heeded / sizeof *heeded; i++)
-    if (heeded[i].option == option && heeded[i].values == 0 && heeded[i].mild)
-      return !(l->language->heeds & heeded[i].heeds);
-  return false;
-}
-
-/* C text may do what no fact says. Those that --reduce auto has chosen are left out silently.
- */
-static void heed_embedded(struct loaded *l) {
-  if (l->model == NULL)
-    return;
-  if (l->model->embedded == NULL) {
-    if (l->how.allow_c && (l->language->heeds & LANGUAGE_SPIN))
-      fputs("warning: --allow-c has no effect: there is no embedded C in the model\n",
-            l->o->messages);
-    return;
-  }
-  if (l->names_reductions || l->checked != 0)
-    fprintf(l->o->messages,
-            "warning: --reduce merge, --reduce dead and their checks have no effect in "
-            "models with embedded C\n");
-  if (l->names_choosing)
-    fputs(
-        "warning: --reduce por has no effect in models with embedded C: what C text reads and "
-        "writes is not known\n",
-        l->o->messages);
-  l->reductions = l->checked = 0;
-}
-
-/* Where ir_control() finds nothing that may be left out. */
-static void heed_control(const struct loaded *l) {
-  const struct ir_model *m = l->model;
-  if (m == NULL || m->embedded != NULL || !l->names_choosing)
-    return;
-  const char *why = m->synchronous     ? "all its processes move at once"
-                    : m->uses_priority ? "its priorities say which process moves"
-                    : m->uses_last     ? "it uses _last, which each step changes"
-                                       : NULL;
-  if (why != NULL)
-    fprintf(l->o->messages, "warning: --reduce por has no effect in this model: %s\n", why);
-}
-
-/* What the memory was like with which a state was met first is in no file. */
-static bool may_be_saved(struct loaded *l) {
-  const struct ir_embedded *c = l->model == NULL ? NULL : l->model->embedded;
-  const bool saves = l->o->value[OPTION_CHECKPOINT].given || l->o->value[OPTION_RESUME].given;
-  for (uint32_t k = 0; saves && c != NULL && k < c->kept.n; k++)
-    if (c->kept.at[k].is_unmatched)
-      return loaded_fail(
-          l, 2,
-          "models with \"UnMatched\" memory cannot be searched with --checkpoint "
-          "and --resume: what they keep beside each state is in no file");
-  return true;
-}
-
-static bool heeds_options(struct loaded *l) {
-  bool heeds = l->language->heeds & LANGUAGE_STATEMENTS;
-  l->reductions = heeds || l->names_reductions ? l->reductions : 0;
-  if (l->reductions != 0 && !heeds)
-    fprintf(
-        l->o->messages,
-        "warning: --reduce merge and --reduce dead have no effect in models of the language "
-        "%s\n",
-        l->language->name);
-  for (uint32_t i = 0; i < sizeof heeded / sizeof *heeded; i++) {
-    const struct option_entry *e = options_entry(heeded[i].option);
-    const struct option_value *v = &l->o->value[heeded[i].option];
-    const uint64_t values = e->kind == OPTION_CHOICE ? UINT64_C(1) << v->number : v->number;
-    const bool some = heeded[i].values != 0;
-    if (!v->given || (l->language->heeds & heeded[i].heeds) ||
-        (some && !(values & heeded[i].values)))
-      continue;
-    if (!heeded[i].mild)
-      return loaded_fail(l, 2,
-                         "--%s%s%s has no effect in models of the language %s: leave it out",
-                         e->name, some ? " " : "", some ? v->text : "", l->language->name);
-    fprintf(l->o->messages, "warning: --%s%s%s has no effect in models of the language %s\n",
-            e->name, some ? " " : "", some ? v->text : "", l->language->name);
-  }
-  return true;
-}
-
 /* Of a language that makes its models run itself. */
 static bool open_all(struct loaded *l, const char *const *invariant, uint32_t n) {
   uint32_t all = n + l->n_measures;
@@ -373,20 +267,23 @@ static bool parse_all(struct loaded *l, const char *const *invariant, uint32_t n
   return fine && add_claims(l) && diag_errors(l->diag) == 0;
 }
 
+static bool accepts(struct loaded *l, const char *refusal) {
+  return refusal == NULL || loaded_fail(l, 2, "%s", refusal);
+}
+
 bool loaded_parse(struct loaded *l, const char *const *invariant, uint32_t n) {
   double begin = clock_now();
   jmp_buf at;
   if (setjmp(at) != 0)
     return loaded_spent(l);
   arena_guard(l->arena, &at);
-  bool fine = read_source(l) && heeds_options(l);
+  bool fine = read_source(l) && accepts(l, applicable_to_language(l));
   if (fine) {
     phase_begin(LOADED_GRACE);
     fine = parse_all(l, invariant, n);
     phase_end();
-    heed_embedded(l);
-    heed_control(l);
-    fine = fine && may_be_saved(l);
+    const char *refusal = applicable_to_model(l);
+    fine = fine && accepts(l, refusal);
     loaded_say(l, l->diag);
     if (!fine && l->why == NULL) {
       l->status = 2;
@@ -398,7 +295,7 @@ bool loaded_parse(struct loaded *l, const char *const *invariant, uint32_t n) {
   return fine;
 }
 
-bool loaded_copy(struct loaded *l, const struct loaded *original) {
+bool loaded_copy(struct loaded *l, const struct loaded *original, bool ignores_deadline) {
   const double begin = clock_now();
   jmp_buf at;
   *l = *original;
@@ -406,12 +303,16 @@ bool loaded_copy(struct loaded *l, const struct loaded *original) {
   l->ts = NULL;
   l->compile_seconds = 0;
   l->is_silent = true;
+  l->ignores_deadline = ignores_deadline;
   l->arena = arena_inside(original->arena);
   if (setjmp(at) != 0)
     return loaded_spent(l);
   arena_guard(l->arena, &at);
   l->diag = diag_open(l->arena);
+  if (!ignores_deadline)
+    phase_begin(LOADED_GRACE);
   const bool fine = parse_all(l, l->how.asked, l->how.n_asked);
+  phase_end();
   arena_guard(l->arena, NULL);
   l->parse_seconds = clock_now() - begin;
   return fine || loaded_fail(l, 3, "%s: a file that it includes is gone", l->path);
@@ -448,8 +349,7 @@ bool loaded_compile(struct loaded *l, const struct options *o, bool report_trunc
   if (setjmp(at) != 0)
     return loaded_spent(l);
   arena_guard(l->arena, &at);
-  /* Compiling again without `dead` serves to show a counterexample, which no deadline drops. */
-  if (!(l->model->reductions & ~l->reductions & IR_DEAD))
+  if (!l->ignores_deadline)
     phase_begin(LOADED_GRACE);
   if (l->language->finish != NULL)
     l->language->finish(l->model);
@@ -473,6 +373,7 @@ bool loaded_compile(struct loaded *l, const struct options *o, bool report_trunc
   if (l->native == NULL)
     return false;
   l->ts = native_ts(l->native);
+  applicable_to_code(l);
   return true;
 }
 

@@ -33,10 +33,11 @@ struct loaded {
   unsigned checked;           /* the same: whose facts are to be tested */
   uint32_t places; /* for processes, set before loaded_compile(); 0: as it seems best */
   double parse_seconds, compile_seconds;
-  bool is_silent;  /* failures are not printed */
-  int status;      /* after a failure: what the program ends with */
-  const char *why; /* and one sentence */
-  char said[600];  /* room for it, so that saying it needs no memory */
+  bool ignores_deadline; /* neither --time nor a signal cuts the compilation short */
+  bool is_silent;        /* failures are not printed */
+  int status;            /* after a failure: what the program ends with */
+  const char *why;       /* and one sentence */
+  char said[600];        /* room for it, so that saying it needs no memory */
 };
 
 /* Steps on the way, in this order. Each returns false after a failure, which it
@@ -53,7 +54,7 @@ void loaded_close(struct loaded *);
 /* Parses a compiled model again, silently and from the same texts, so that it can be compiled
  * in another way. The copy has an arena inside the original's, and shares its budget: close it
  * with loaded_close_copy(), also after a failure. */
-bool loaded_copy(struct loaded *copy, const struct loaded *original);
+bool loaded_copy(struct loaded *copy, const struct loaded *original, bool ignores_deadline);
 void loaded_close_copy(struct loaded *);
 
 /* Whether the model is compiled from a checked one; else its language made it run. */
@@ -64,9 +65,6 @@ static inline bool loaded_is_compiled(const struct loaded *l) {
 /* Of a language that makes its models run itself: reads the model again, with other
  * invariants. False, without a message, if they are not of this model, or memory ran out. */
 bool loaded_open_again(struct loaded *, const char *const *invariant, uint32_t n);
-
-/* True if the option has no effect in the model's language, after loaded_parse(). */
-bool loaded_ignores(const struct loaded *, enum option);
 
 /* The net, after loaded_parse(); NULL if the model is none. */
 const struct net_model *loaded_net(const struct loaded *);

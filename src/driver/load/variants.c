@@ -12,7 +12,7 @@ void variants_open(struct variants *v, struct loaded *l) {
 
 static bool compile(struct variants *v, struct variant *variant) {
   struct loaded *l = &variant->copy;
-  if (!loaded_copy(l, v->first.loaded))
+  if (!loaded_copy(l, v->first.loaded, v->has_answer))
     return false;
   l->reductions = variant->key.reductions;
   l->merges_unless_counted = false;

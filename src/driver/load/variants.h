@@ -27,6 +27,7 @@ struct variant {
 
 struct variants {
   struct variant first; /* the model as it was loaded */
+  bool has_answer; /* set while a variant is taken for a result that no deadline may lose */
   double parse_seconds, compile_seconds;
   int status; /* after a failure, as in struct loaded */
   char why[600];

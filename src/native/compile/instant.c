@@ -85,9 +85,14 @@ static bool compile(TCCState *tcc, struct job *job) {
       tcc_add_symbol(tcc, "memmove", (const void *)memmove) < 0 ||
       tcc_add_symbol(tcc, "memset", (const void *)memset) < 0)
     return false;
+#ifndef TCC_RELOCATE_AUTO
+  if (tcc_compile_string(tcc, "char cairn_first_variable = 1;") != 0)
+    return false;
+#endif
   return tcc_compile_string(tcc, unit->text) == 0 && job->said[0] == '\0';
 }
 
+#ifdef TCC_RELOCATE_AUTO
 /* Copies the code to its final place and seals it. */
 static bool place(TCCState *tcc, const struct unit *unit, struct budget *budget,
                   struct instant_code *out, struct reason *why) {
@@ -102,12 +107,28 @@ static bool place(TCCState *tcc, const struct unit *unit, struct budget *budget,
   }
   if (tcc_relocate(tcc, out->memory) != 0)
     return false;
-  out->symbol = tcc_get_symbol(tcc, unit->symbol);
-  if (out->symbol == NULL && unit->is_users)
-    text_printf(&why->text, "it does not define %s", unit->symbol);
-  return out->symbol != NULL &&
-         (unit->is_users || mprotect(out->memory, out->bytes, PROT_READ | PROT_EXEC) == 0);
+  return unit->is_users || mprotect(out->memory, out->bytes, PROT_READ | PROT_EXEC) == 0;
 }
+#else
+/* From version 0.9.28 on, libtcc places the code itself, and it lives as long as the state.
+ * The variables lie between our first one and the linker's symbol _end. */
+static bool place(TCCState *tcc, const struct unit *unit, struct budget *budget,
+                  struct instant_code *out, struct reason *why) {
+  const size_t claimed = 2 * strlen(unit->text);
+  if (!budget_claim(budget, BUDGET_CODE, claimed)) {
+    reason_limit(why, "the memory budget has no room for the compiled model");
+    return false;
+  }
+  out->state = tcc;
+  out->claimed = claimed;
+  if (tcc_relocate(tcc) < 0)
+    return false;
+  out->memory = tcc_get_symbol(tcc, "cairn_first_variable");
+  const uintptr_t begin = (uintptr_t)out->memory, end = (uintptr_t)tcc_get_symbol(tcc, "_end");
+  out->bytes = end - begin;
+  return begin != 0 && end > begin;
+}
+#endif
 
 static void compile_job(void *context) {
   struct job *job = context;
@@ -119,6 +140,14 @@ static void compile_job(void *context) {
 static void link_job(void *context) {
   struct job *job = context;
   *job->done = job->is_compiled && place(job->tcc, &job->unit, job->budget, job->out, job->why);
+  if (*job->done) {
+    job->out->symbol = tcc_get_symbol(job->tcc, job->unit.symbol);
+    *job->done = job->out->symbol != NULL;
+    if (!*job->done && job->unit.is_users)
+      text_printf(&job->why->text, "it does not define %s", job->unit.symbol);
+  }
+  if (job->out->state != NULL)
+    job->tcc = NULL;
   if (job->said[0] != '\0' && job->why->text.length == 0)
     text_puts(&job->why->text, job->said);
 }
@@ -198,7 +227,12 @@ bool instant_build(const struct unit *unit, struct budget *budget, struct instan
 }
 
 void instant_free(struct instant_code *code, struct budget *budget) {
-  if (code->memory != NULL) {
+  if (code->state != NULL) {
+    pthread_mutex_lock(&instant_mutex);
+    tcc_delete(code->state);
+    pthread_mutex_unlock(&instant_mutex);
+    budget_return(budget, BUDGET_CODE, code->claimed);
+  } else if (code->memory != NULL) {
     /* The region goes back as it came. */
     mprotect(code->memory, code->bytes, PROT_READ | PROT_WRITE);
     budget_unmap(budget, BUDGET_CODE, code->memory, code->bytes);

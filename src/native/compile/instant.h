@@ -13,6 +13,10 @@ struct instant_code {
   void *memory; /* read and execute only, but for texts of users */
   size_t bytes;
   const void *symbol; /* of the unit */
+  /* Where libtcc owns the code: its state, and the bytes counted for it. `memory` is then only
+   * the variables. Else NULL. */
+  void *state;
+  size_t claimed;
 };
 
 /* Compiles a text. False with a sentence appended to *why; a warning of the compiler is a

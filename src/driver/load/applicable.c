@@ -1,0 +1,127 @@
+/* applicable.c - options that have no effect on a language or a model. See applicable.h. */
+#include "driver/load/applicable.h"
+
+#include "ir/embedded.h"
+
+/* What a language may have no use for: an option, or some of its values (a bit for each). A
+ * mild one, which scripts give for models of all languages, is pointed out; others are refused.
+ */
+static const struct {
+  enum option option;
+  uint64_t values; /* 0: all */
+  unsigned heeds;
+  bool mild;
+} heeded[] = {
+    {OPTION_DEFINE, 0, LANGUAGE_DEFINES, true},
+    {OPTION_SEND_FULL, 0, LANGUAGE_CHANNELS, true},
+    {OPTION_END_QUEUES, 0, LANGUAGE_CHANNELS, true},
+    {OPTION_SPIN, 0, LANGUAGE_SPIN, false},
+    {OPTION_ALLOW_C, 0, LANGUAGE_SPIN, true},
+    {OPTION_TOKEN_BITS, 0, LANGUAGE_TOKENS, false},
+    {OPTION_PROPERTY, OPTIONS_ONE_SAFE | OPTIONS_BOUNDED, LANGUAGE_TOKENS, false},
+    {OPTION_CHECK, 1 << OPTIONS_MERGE | 1 << OPTIONS_DEAD, LANGUAGE_STATEMENTS, false},
+    {OPTION_WARN, OPTIONS_TRUNCATION, LANGUAGE_STATEMENTS, true},
+    {OPTION_WARN, OPTIONS_WARN_SPIN | OPTIONS_WARN_NO_SPIN, LANGUAGE_SPIN, true},
+    {OPTION_COMPILER, 0, LANGUAGE_COMPILED, true},
+    {OPTION_NO_DEADLOCK, 0, LANGUAGE_ENDS, true},
+};
+
+bool applicable_is_ignored(const struct loaded *l, enum option option) {
+  for (uint32_t i = 0; i < sizeof heeded / sizeof *heeded; i++)
+    if (heeded[i].option == option && heeded[i].values == 0 && heeded[i].mild)
+      return !(l->language->heeds & heeded[i].heeds);
+  return false;
+}
+
+/* C text may do what no fact says. Those that --reduce auto has chosen are left out silently.
+ */
+static void heed_embedded(struct loaded *l) {
+  if (l->model == NULL)
+    return;
+  if (l->model->embedded == NULL) {
+    if (l->how.allow_c && (l->language->heeds & LANGUAGE_SPIN))
+      fputs("warning: --allow-c has no effect: there is no embedded C in the model\n",
+            l->o->messages);
+    return;
+  }
+  if (l->names_reductions || l->checked != 0)
+    fprintf(l->o->messages,
+            "warning: --reduce merge, --reduce dead and their checks have no effect in "
+            "models with embedded C\n");
+  if (l->names_choosing)
+    fputs(
+        "warning: --reduce por has no effect in models with embedded C: what C text reads and "
+        "writes is not known\n",
+        l->o->messages);
+  l->reductions = l->checked = 0;
+}
+
+/* Why ir_control() finds nothing that may be left out, or NULL. */
+static const char *why_uncontrolled(const struct ir_model *m) {
+  return m->synchronous     ? "all its processes move at once"
+         : m->uses_priority ? "its priorities say which process moves"
+         : m->uses_last     ? "it uses _last, which each step changes"
+                            : NULL;
+}
+
+static void heed_control(const struct loaded *l) {
+  const struct ir_model *m = l->model;
+  if (m == NULL || m->embedded != NULL || !l->names_choosing)
+    return;
+  const char *why = why_uncontrolled(m);
+  if (why != NULL)
+    fprintf(l->o->messages, "warning: --reduce por has no effect in this model: %s\n", why);
+}
+
+/* What the memory was like with which a state was met first is in no file. */
+static const char *why_unsaved(const struct loaded *l) {
+  const struct ir_embedded *c = l->model == NULL ? NULL : l->model->embedded;
+  const bool saves = l->o->value[OPTION_CHECKPOINT].given || l->o->value[OPTION_RESUME].given;
+  for (uint32_t k = 0; saves && c != NULL && k < c->kept.n; k++)
+    if (c->kept.at[k].is_unmatched)
+      return "models with \"UnMatched\" memory cannot be searched with --checkpoint "
+             "and --resume: what they keep beside each state is in no file";
+  return NULL;
+}
+
+const char *applicable_to_language(struct loaded *l) {
+  bool heeds = l->language->heeds & LANGUAGE_STATEMENTS;
+  l->reductions = heeds || l->names_reductions ? l->reductions : 0;
+  if (l->reductions != 0 && !heeds)
+    fprintf(
+        l->o->messages,
+        "warning: --reduce merge and --reduce dead have no effect in models of the language "
+        "%s\n",
+        l->language->name);
+  for (uint32_t i = 0; i < sizeof heeded / sizeof *heeded; i++) {
+    const struct option_entry *e = options_entry(heeded[i].option);
+    const struct option_value *v = &l->o->value[heeded[i].option];
+    const uint64_t values = e->kind == OPTION_CHOICE ? UINT64_C(1) << v->number : v->number;
+    const bool some = heeded[i].values != 0;
+    if (!v->given || (l->language->heeds & heeded[i].heeds) ||
+        (some && !(values & heeded[i].values)))
+      continue;
+    if (!heeded[i].mild)
+      return arena_printf(l->arena,
+                          "--%s%s%s has no effect in models of the language %s: leave it out",
+                          e->name, some ? " " : "", some ? v->text : "", l->language->name);
+    fprintf(l->o->messages, "warning: --%s%s%s has no effect in models of the language %s\n",
+            e->name, some ? " " : "", some ? v->text : "", l->language->name);
+  }
+  return NULL;
+}
+
+const char *applicable_to_model(struct loaded *l) {
+  heed_embedded(l);
+  heed_control(l);
+  return why_unsaved(l);
+}
+
+void applicable_to_code(const struct loaded *l) {
+  if (l->names_choosing && !l->is_silent && l->ts->shape->control == NULL &&
+      l->model->embedded == NULL && why_uncontrolled(l->model) == NULL)
+    fputs(
+        "warning: --reduce por has no effect in this model: its atomic sequences are too long "
+        "to analyse\n",
+        l->o->messages);
+}
