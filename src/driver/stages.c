@@ -129,10 +129,10 @@ bool stages_may_probe(const struct plan *p) {
 
 /* A search for cycles is depth-first already, so its probes never take the usual order. */
 void stages_make_probe(struct search_options *search, uint64_t n) {
-  static const enum search_siblings siblings[] = {SEARCH_REVERSED, SEARCH_SHUFFLED,
-                                                  SEARCH_AS_FIRED};
+  static const enum search_siblings siblings[] = {SEARCH_AS_FIRED, SEARCH_REVERSED,
+                                                  SEARCH_SHUFFLED};
   search->order.kind = frontier_by_name("dfs");
-  search->order.siblings = siblings[n % (search->engine == NULL ? 3 : 2)];
+  search->order.siblings = siblings[search->engine == NULL ? n % 3 : 1 + n % 2];
   search->store.moves = search->store.allow_lossy = false;
   search->store.move_after = 0;
   search->seed += n;

@@ -320,8 +320,8 @@ struct ir_model {
   bool end_needs_empty; /* a valid end needs empty channels */
   bool uses_priority;   /* only executable processes of the highest priority move */
   bool uses_last;
-  /* The first use of a priority, of _last, and of enabled() or pc_value(). */
-  struct span priority_use, last_use, status_use;
+  struct span priority_use, last_use,
+      status_use;                   /* first uses; status: enabled(), pc_value() */
   bool wants_control;               /* ir_control() is to be called */
   bool wants_backward, wants_lists; /* ir_undo() is; lists are to be compiled, too */
   const struct observed *assumed;   /* by ir_undo(), of this layout (assume.c); or NULL */
@@ -399,7 +399,6 @@ bool ir_is_read(const struct ir_expr *, const struct ir_variable *);
  * *why, if the vector would be longer than TS_MAX_BYTES. */
 struct ts_notes;
 struct ts_shape;
-struct ts_place;
 struct ts_shape *ir_layout(struct ir_model *, const char **why);
 
 /* After it: where a use of a channel may meet a claim of another process, EXCLUSIVE asks. */
@@ -460,8 +459,7 @@ struct ir_action {
 struct ir_actions {
   uint32_t n;
   const struct ir_action *at;
-  const uint32_t
-      *first; /* first[p]: first action whose mover 0 is process p; n_processes + 1 */
+  const uint32_t *first; /* [p]: first action whose mover 0 is process p; n_processes + 1 */
 };
 
 /* All actions in the order of events: by (first) process, then by its location,

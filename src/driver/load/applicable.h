@@ -7,7 +7,7 @@
 #ifndef CAIRN_DRIVER_LOAD_APPLICABLE_H
 #define CAIRN_DRIVER_LOAD_APPLICABLE_H
 
-#include "driver/load/loader.h"
+#include "driver/load/loaded.h"
 
 const char *applicable_to_language(struct loaded *);
 const char *applicable_to_model(struct loaded *);
