@@ -5,9 +5,9 @@
 #include "options/errors.h"
 
 #include "base/source.h"
-#include "bench/direct.h"
+#include "bench/model_suite.h"
+#include "bench/run_rows.h"
 #include "bench/show.h"
-#include "bench/work.h"
 #include "report/outfile.h"
 
 #include <errno.h>

@@ -4,11 +4,11 @@
  * counted before anything is written, for a picture that is too large is refused, and AUT
  * begins with the numbers; then states and edges are written by number.
  */
-#include "cli/beside.h"
 #include "cli/command.h"
 #include "cli/expand.h"
 #include "driver/load/loader.h"
 #include "driver/output/target.h"
+#include "driver/single_claim.h"
 
 #include "base/clock.h"
 #include "report/graph.h"
@@ -279,7 +279,7 @@ static bool mark_run(struct explore *e) {
   uint64_t id;
   if (e->product == NULL)
     return true;
-  beside_search(&e->loaded, e->product, &result);
+  single_claim_search(&e->loaded, e->product, &result);
   const struct search_trail *trail = &result.error.trail;
   const bool found = result.error.kind != SEARCH_NO_ERROR && trail->initial != TS_NONE;
   struct graph_mark *mark =
@@ -368,7 +368,7 @@ static bool write_file(struct explore *e) {
 
 static bool open_parts(struct explore *e) {
   struct budget *budget = e->loaded.budget;
-  if (!beside_open(&e->loaded, e->o, &e->product))
+  if (!single_claim_open(&e->loaded, e->o, &e->product))
     return false;
   e->graph.ts = e->product != NULL ? e->product : e->loaded.ts;
   const struct ts_shape *shape = e->graph.ts->shape;

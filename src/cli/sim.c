@@ -1,8 +1,8 @@
 /* sim.c - `cairn sim`: one run of a model, at random or chosen by hand. */
 #include "cli/sim.h"
 
-#include "cli/beside.h"
 #include "cli/command.h"
+#include "driver/single_claim.h"
 
 #include "base/array.h"
 #include "base/bits.h"
@@ -59,7 +59,7 @@ static void prepare(struct sim *s) {
 
 static bool run(struct sim *s) {
   prepare(s);
-  if (!beside_open(&s->loaded, s->o, &s->product))
+  if (!single_claim_open(&s->loaded, s->o, &s->product))
     return false;
   s->ts = s->product != NULL ? s->product : s->loaded.ts;
   if (!s->by_hand && !s->o->value[OPTION_SEED].given)

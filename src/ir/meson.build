@@ -10,7 +10,7 @@ ir_lib = static_library('ir', files(
   'explain/reason.c',
   'layout/channels.c', 'layout/frames.c', 'layout/globals.c', 'layout/instance_constants.c',
   'layout/layout.c', 'layout/process_slots.c', 'layout/spawn_bounds.c', 'layout/spawn_walk.c',
-  'model/actions.c', 'model/atomic.c', 'model/expr_text.c', 'model/fold.c', 'model/hidden.c', 'model/notes.c',
+  'model/actions.c', 'model/atomic.c', 'model/expr_text.c', 'model/fold.c', 'model/hidden.c', 'model/shape_notes.c',
   'model/positions.c', 'model/properties.c', 'model/range.c', 'model/static_value.c', 'model/subexpr.c',
   'model/variable_uses.c',
   'opt/clear.c', 'opt/dead.c', 'opt/merge.c', 'opt/unreduce.c',

@@ -4,7 +4,7 @@
  * the event that led from it; each of them must lead to the successor by its event; and they
  * must be as many as are counted, where both can be told.
  */
-#include "ts/check/shared.h"
+#include "ts/check/checker.h"
 
 #include <inttypes.h>
 

@@ -10,7 +10,7 @@
  * same; any other one either keeps its altered value, or is written with the value it
  * happened to have.
  */
-#include "ts/check/shared.h"
+#include "ts/check/checker.h"
 
 #include "ts/sets.h"
 

@@ -10,7 +10,7 @@
  * comes again. One lock: this is for finding mistakes, not for speed.
  */
 #include "ts/check/self_check.h"
-#include "ts/check/shared.h"
+#include "ts/check/checker.h"
 
 #include "ts/sets.h"
 

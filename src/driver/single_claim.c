@@ -1,5 +1,5 @@
-/* beside.c - the same: which claim it is, and a search for what it accepts. */
-#include "cli/beside.h"
+/* single_claim.c - opens the product with one claim, and searches it. See single_claim.h. */
+#include "driver/single_claim.h"
 
 #include "driver/load/claim_names.h"
 
@@ -19,7 +19,7 @@ static bool asks_for_any(const struct options *o) {
   return o->value[OPTION_LTL].given;
 }
 
-bool beside_open(struct loaded *l, const struct options *o, struct ts **product) {
+bool single_claim_open(struct loaded *l, const struct options *o, struct ts **product) {
   const struct ts_shape *shape = l->ts->shape;
   const struct claim *claim = NULL;
   const char *why = NULL;
@@ -46,7 +46,8 @@ bool beside_open(struct loaded *l, const struct options *o, struct ts **product)
   return *product != NULL || loaded_fail(l, 3, "%s", why);
 }
 
-void beside_search(struct loaded *l, const struct ts *product, struct search_result *result) {
+void single_claim_search(struct loaded *l, const struct ts *product,
+                         struct search_result *result) {
   const bool cycles = product->shape->product_of->has_cycles;
   const struct search_options options = {.engine = cycles ? engine_by_name("scc") : NULL,
                                          .order.kind = frontier_by_name(cycles ? "dfs" : "bfs"),

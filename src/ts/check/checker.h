@@ -1,6 +1,6 @@
-/* shared.h - the self-check, for its own files. See self_check.c. */
-#ifndef CAIRN_TS_CHECK_SHARED_H
-#define CAIRN_TS_CHECK_SHARED_H
+/* checker.h - the self-check, for its own files. See self_check.c. */
+#ifndef CAIRN_TS_CHECK_CHECKER_H
+#define CAIRN_TS_CHECK_CHECKER_H
 
 #include "ts/list.h"
 

@@ -1,6 +1,6 @@
-/* work.h - doing the runs of a plan that are not done yet. */
-#ifndef CAIRN_BENCH_WORK_H
-#define CAIRN_BENCH_WORK_H
+/* run_rows.h - doing the runs of a plan that are not done yet. */
+#ifndef CAIRN_BENCH_RUN_ROWS_H
+#define CAIRN_BENCH_RUN_ROWS_H
 
 #include "base/budget.h"
 #include "bench/plan.h"

@@ -1,6 +1,6 @@
-/* direct.h - a bench without a suite file: models and methods from the command line. */
-#ifndef CAIRN_BENCH_DIRECT_H
-#define CAIRN_BENCH_DIRECT_H
+/* model_suite.h - a bench without a suite file: models and methods from the command line. */
+#ifndef CAIRN_BENCH_MODEL_SUITE_H
+#define CAIRN_BENCH_MODEL_SUITE_H
 
 #include "options/options.h"
 

@@ -1,4 +1,4 @@
-/* notes.c - what only some models have to tell, made when there is a first thing. */
+/* shape_notes.c - what only some models have to tell, made when there is a first thing. */
 #include "ir/ir.h"
 
 #include "ts/ts.h"

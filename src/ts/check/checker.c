@@ -1,6 +1,6 @@
-/* shared.c - what the files of the self-check share: complaining, and asking the model.
+/* checker.c - what the files of the self-check share: complaining, and asking the model.
  */
-#include "ts/check/shared.h"
+#include "ts/check/checker.h"
 
 #include <stdarg.h>
 #include <stdio.h>

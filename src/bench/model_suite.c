@@ -1,6 +1,6 @@
-/* direct.c - see direct.h. The text of a suite is made, so that there is one way to read and to
- * run what is measured, and so that --list shows what it comes to. */
-#include "bench/direct.h"
+/* model_suite.c - see model_suite.h. The text of a suite is made, so that there is one way to
+ * read and to run what is measured, and so that --list shows what it comes to. */
+#include "bench/model_suite.h"
 #include "driver/methods/methods.h"
 #include "options/shell_quote.h"
 
