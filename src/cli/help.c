@@ -113,7 +113,7 @@ void options_help(enum command command, bool all, FILE *out) {
     if (all)
       help_values(command, out);
     if (command == COMMAND_CHECK)
-      fputs("Exit: 0 verified, 1 violated, 2 command or model wrong, 3 inconclusive\n", out);
+      fputs("Exit: 0 verified, 1 violated, 2 usage or model error, 3 inconclusive\n", out);
     return;
   }
   fprintf(out, "cairn: %s\n\n", c->summary);
@@ -217,12 +217,11 @@ void options_man(FILE *out, const char *version) {
     const struct command_entry *c = options_command((enum command)i);
     fprintf(out, ".B cairn %s\n[\\fIoptions\\fR] \\fI%s\\fR\n.br\n", c->name, c->operands);
   }
-  fputs(
-      ".SH DESCRIPTION\n"
-      "Cairn reads a model, visits every reachable state, and either proves the model's\n"
-      "properties or shows a run that breaks one. The verdict says how far it holds: a search\n"
-      "that a limit cut short is inconclusive, never verified.\n.SH COMMANDS\n",
-      out);
+  fputs(".SH DESCRIPTION\n"
+        "Cairn reads a model, visits every reachable state, and either proves the model's\n"
+        "properties or shows a counterexample. A search that stops at a limit is reported\n"
+        "as inconclusive, never as verified.\n.SH COMMANDS\n",
+        out);
   for (uint32_t i = 1; i < COMMANDS; i++) {
     const struct command_entry *c = options_command((enum command)i);
     fprintf(out, ".TP\n.B %s \\fI%s\\fR\n", c->name, c->operands);
@@ -234,11 +233,11 @@ void options_man(FILE *out, const char *version) {
     if (options_entry((enum option)i)->commands != 1u << COMMAND_NONE)
       man_option((enum option)i, out);
   fputs(".SH EXIT STATUS\n"
-        ".TP\n.B 0\nVerified: exact, and no error. Other commands: done.\n"
-        ".TP\n.B 1\nA property is violated; a random run of sim came across an error.\n"
-        ".TP\n.B 2\nThe command or the model is wrong.\n"
+        ".TP\n.B 0\nThe search was exact and found no error. For other commands, success.\n"
+        ".TP\n.B 1\nA property is violated, or a random simulation reached an error.\n"
+        ".TP\n.B 2\nThe command line or the model has an error.\n"
         ".TP\n.B 3\nInconclusive: a limit was reached, the search was interrupted, a property\n"
-        "of the model was not checked, a store that may miss states found no error, or the\n"
+        "of the model was not checked, a lossy store found no error, or the\n"
         "output could not be written.\n"
         ".SH EXAMPLES\n"
         ".nf\ncairn check model.dve\n"

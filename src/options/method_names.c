@@ -38,8 +38,8 @@ static bool order_value(uint32_t i, struct seams_value *v) {
 static bool store_value(uint32_t i, struct seams_value *v) {
   if (i == 0)
     return plain(v, "auto",
-                 "full, and smaller exact stores when memory is short; with --allow-lossy "
-                 "also such as may miss states");
+                 "start with full and switch to smaller exact stores when memory runs low; "
+                 "with --allow-lossy, to lossy stores too");
   const struct store_kind *kind = store_kinds[i - 1];
   if (kind == NULL)
     return false;
@@ -54,13 +54,13 @@ static bool store_value(uint32_t i, struct seams_value *v) {
   }
   if (kind->most > 0)
     snprintf(v->argument, sizeof v->argument, "N: %s, %u to %u%s", kind->parameter, kind->least,
-             kind->most, kind->sized ? "; SIZE: of the table" : "");
+             kind->most, kind->sized ? "; SIZE: table size" : "");
   return true;
 }
 
 static bool forget_value(uint32_t i, struct seams_value *v) {
   if (i == 0)
-    return plain(v, NAME_NONE, "nothing is forgotten");
+    return plain(v, NAME_NONE, "keep all visited states");
   const struct forget_kind *kind = forget_kinds[i - 1];
   if (kind == NULL)
     return false;
@@ -70,8 +70,8 @@ static bool forget_value(uint32_t i, struct seams_value *v) {
   } else if (kind->traits & FORGET_DROPS) {
     snprintf(v->form, sizeof v->form, "%s[:pilot[=N]][,size=N]", kind->name);
     snprintf(v->argument, sizeof v->argument,
-             "pilot: a first search, of at most N states, finds invariants so that more states "
-             "can go");
+             "pilot: a first search of at most N states infers invariants, so more states can "
+             "be deleted");
   } else if (kind->argument != NULL) {
     snprintf(v->form, sizeof v->form, "%s[:%s]", kind->name, kind->argument);
     snprintf(v->argument, sizeof v->argument, "%s: %s, %u to %u", kind->argument,
@@ -94,12 +94,14 @@ static void reduce_fill(const struct reduction_kind *kind, uint32_t number, bool
   const bool chooses = (kind->traits & REDUCTION_CHOOSES) != 0;
   const char *force = !forced ? "" : chooses ? ":always" : ":force";
   plain(v, kind->name,
-        !forced   ? kind->summary
-        : chooses ? "the same, also where it takes more time than it saves: for less memory"
-                  : "the same, but goes on where states may be lost, and is partial then");
+        !forced ? kind->summary
+        : chooses
+            ? "as above, even where it costs more time than it saves; needs less memory"
+            : "as above, but continue where states may be missed; the search is then partial");
   if (forced && chooses)
     snprintf(v->argument, sizeof v->argument,
-             "alone, chosen or stubborn in place of always: by this grade only");
+             "alone, chosen or stubborn instead of always: only local steps, process sets or "
+             "stubborn sets");
   if (kind->most == 0)
     snprintf(v->form, sizeof v->form, "%s%s", kind->name, force);
   else
@@ -123,7 +125,7 @@ static bool reduce_pair(uint32_t i, struct seams_value *v) {
           !(kind->traits & REDUCTION_BESIDE) || i-- > 0)
         continue;
       plain(v, reduction_kinds[c]->name,
-            "both: of what the first one leaves the second one fires less");
+            "both: the second reduction prunes the transitions that the first one keeps");
       snprintf(v->form, sizeof v->form, kind->most > 0 ? "%s,%s:%u" : "%s,%s",
                reduction_kinds[c]->name, kind->name, kind->least);
       snprintf(v->word, sizeof v->word, "%.31s", v->form);
@@ -136,21 +138,21 @@ static bool reduce_pair(uint32_t i, struct seams_value *v) {
 /* Of each reduction its numbers, and each that may be forced. */
 static bool reduce_value(uint32_t i, struct seams_value *v) {
   if (i == 0)
-    return plain(v, NAME_NONE, "all events are fired");
+    return plain(v, NAME_NONE, "explore all transitions");
   if (i == 1)
-    return plain(v, "auto", "por, merge, dead and chain, where sound for what is asked");
+    return plain(v, "auto", "por, merge, dead and chain, where they preserve the property");
   if (i == 2)
-    return plain(v, "chain",
-                 "with --forget, states with one successor are not kept for what follows");
-  if (i == 3)
     return plain(
-        v, "merge",
-        "steps that nobody else can notice are joined to the ones before them, and the "
-        "states in between are not stored");
+        v, "chain",
+        "chain reduction: with --forget, do not keep states that have a single successor");
+  if (i == 3)
+    return plain(v, "merge",
+                 "statement merging: join local steps to the preceding step and do not store "
+                 "the states in between");
   if (i == 4)
     return plain(v, "dead",
-                 "variables of processes that are written before they are read again are zero "
-                 "in stored states");
+                 "dead variable elimination: reset local variables that will be written before "
+                 "they are read again");
   uint32_t at = 5;
   for (uint32_t k = 0; reduction_kinds[k] != NULL; k++) {
     const struct reduction_kind *kind = reduction_kinds[k];
@@ -170,8 +172,9 @@ static bool reduce_value(uint32_t i, struct seams_value *v) {
 
 static bool action_value(uint32_t i, struct seams_value *v) {
   static const char *const names[] = {"model", "reverse", "random"};
-  static const char *const summaries[] = {"as the model has them", "the other way round",
-                                          "any, which depends on SEED"};
+  static const char *const summaries[] = {"the order of the actions in the model",
+                                          "the reverse of the model's order",
+                                          "a random order determined by SEED"};
   if (i >= sizeof names / sizeof *names)
     return false;
   plain(v, names[i], summaries[i]);

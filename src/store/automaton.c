@@ -459,7 +459,7 @@ static bool automaton_load(struct store *s, struct sink *sink) {
 
 const struct store_kind store_automaton = {
     .name = "automaton",
-    .summary = "the minimal automaton of the states' components: exact, often smallest",
+    .summary = "minimised automaton over state components; exact, and often the smallest",
     .has = STORE_EXACT | STORE_SAVES,
     .samples = 1 << 9,
     .open = automaton_open,

@@ -150,7 +150,8 @@ static bool bitline_load(struct store *s, struct sink *sink) {
 
 const struct store_kind store_bitline = {
     .name = "bitline",
-    .summary = "as bitstate, all bits of a state in one cache line: faster, misses more",
+    .summary =
+        "like bitstate, with a state's bits in one cache line; faster, but misses more states",
     .has = STORE_SAVES,
     .least = 1,
     .most = BITS_MOST,

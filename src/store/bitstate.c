@@ -105,7 +105,7 @@ static bool bitstate_load(struct store *s, struct sink *sink) {
 
 const struct store_kind store_bitstate = {
     .name = "bitstate",
-    .summary = "a few bits per state in a table of fixed size: misses states",
+    .summary = "bitstate hashing: a few bits per state in a fixed-size table; may miss states",
     .has = STORE_SAVES,
     .least = 1,
     .most = BITS_MOST,

@@ -341,7 +341,8 @@ static bool collapse_load(struct store *s, struct sink *sink) {
 
 const struct store_kind store_collapse = {
     .name = "collapse",
-    .summary = "components stored once, states as tuples of their numbers: exact",
+    .summary = "collapse compression: each component is stored once, and a state is a tuple of "
+               "indices; exact",
     .has = STORE_EXACT | STORE_IDS | STORE_HANDLES | STORE_GETS | STORE_KEEPS_BITS |
            STORE_GUESSES | STORE_USES_PARENTS | STORE_SAVES,
     .open = collapse_open,

@@ -457,7 +457,8 @@ static bool comback_load(struct store *s, struct sink *sink) {
 
 const struct store_kind store_comback = {
     .name = "comback",
-    .summary = "some bits of each state's hash, and a way back to rebuild it: exact",
+    .summary = "ComBack: a hash and a back edge per state, from which the state is "
+               "reconstructed; exact",
     .has = STORE_EXACT | STORE_IDS | STORE_HANDLES | STORE_GETS | STORE_KEEPS_BITS |
            STORE_USES_PARENTS | STORE_SAVES | STORE_REBUILDS,
     .open = comback_open,

@@ -221,7 +221,7 @@ static bool compact_load(struct store *s, struct sink *sink) {
 
 const struct store_kind store_compact = {
     .name = "compact",
-    .summary = "some bits of each state's hash: small, and may miss states",
+    .summary = "hash compaction: a few hash bits per state; small, but may miss states",
     .has = STORE_DRAINS | STORE_SAVES,
     .least = 16,
     .most = 64,

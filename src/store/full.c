@@ -475,7 +475,7 @@ static bool full_load(struct store *s, struct sink *sink) {
 
 const struct store_kind store_full = {
     .name = "full",
-    .summary = "every state, packed, in a hash table: exact",
+    .summary = "a hash table of whole, packed states; exact",
     .has = STORE_EXACT | STORE_IDS | STORE_HANDLES | STORE_GETS | STORE_REMOVES |
            STORE_KEEPS_BITS | STORE_GUESSES | STORE_DRAINS | STORE_SAVES | STORE_PATCHES,
     .open = full_open,

@@ -404,7 +404,7 @@ static bool tree_load(struct store *s, struct sink *sink) {
 
 const struct store_kind store_tree = {
     .name = "tree",
-    .summary = "states as trees of shared parts, a pair of numbers each: exact",
+    .summary = "tree compression: states share their common parts; exact",
     .has = STORE_EXACT | STORE_HANDLES | STORE_GETS | STORE_REMOVES | STORE_KEEPS_BITS |
            STORE_DRAINS | STORE_SAVES,
     .samples = 1 << 14,

@@ -398,7 +398,7 @@ static bool moved_owcty(struct worker *w, const struct engine_moved *state) {
 
 const struct engine engine_owcty = {
     .name = "owcty",
-    .summary = "breadth-first, then by leaving out what is in no cycle",
+    .summary = "breadth-first search, then elimination of states on no accepting cycle",
     .needs = ENGINE_ORDER | ENGINE_CYCLES | ENGINE_GETS | ENGINE_NUMBERS | ENGINE_ONE_MARK |
              ENGINE_AFTER,
     .open = open_owcty,

@@ -154,7 +154,8 @@ static uint32_t bits(const struct ts_shape *shape, const struct search_options *
 
 const struct forget_kind forget_cache = {
     .name = "cache",
-    .summary = "closed states without open descendants go when room is needed",
+    .summary = "state caching: when memory is needed, evict expanded states with no unexpanded "
+               "descendants",
     .traits = FORGET_ADOPTS | FORGET_DROPS,
     .bits = bits,
     .open = open_it,

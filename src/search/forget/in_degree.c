@@ -113,10 +113,10 @@ static void report(const struct forget *f, struct search_figures *figures) {
 
 const struct forget_kind forget_in_degree = {
     .name = "in-degree",
-    .summary = "states go after the last event that leads to them; a first search counts",
+    .summary = "delete a state after its last incoming transition; a first search counts them",
     .traits = FORGET_ONCE | FORGET_COUNTS,
     .argument = "BITS",
-    .argument_means = "2^BITS counters of a byte each",
+    .argument_means = "use 2^BITS one-byte counters",
     .least = COUNTERS_LEAST,
     .most = COUNTERS_MOST,
     .bits = bits,

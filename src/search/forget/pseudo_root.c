@@ -222,7 +222,8 @@ static void report(const struct forget *f, struct search_figures *figures) {
 
 const struct forget_kind forget_pseudo_root = {
     .name = "pseudo-root",
-    .summary = "states go when all that lead to them were expanded; the model goes backward",
+    .summary = "delete a state once all its predecessors are expanded; the model must support "
+               "computing them",
     .traits = FORGET_ONCE | FORGET_BACKWARD | FORGET_DROPS,
     .bits = bits,
     .open = open_it,

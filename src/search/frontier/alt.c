@@ -16,7 +16,7 @@ static struct frontier *alt_open(const struct frontier_config *config) {
 
 const struct frontier_kind frontier_alt = {
     .name = "alt",
-    .summary = "B levels breadth-first, D levels depth-first, in turn",
+    .summary = "alternate between B levels breadth-first and D levels depth-first",
     .traits = FRONTIER_TREE | FRONTIER_GATHERS | FRONTIER_PUTS_BACK,
     .argument = "B,D",
     .n_parameters = 2,

@@ -16,7 +16,7 @@ static struct frontier *bbfs_open(const struct frontier_config *config) {
 
 const struct frontier_kind frontier_bbfs = {
     .name = "bbfs",
-    .summary = "breadth-first, but only W states of a level at a time",
+    .summary = "bounded-width breadth-first search: W states of a level at a time",
     .traits = FRONTIER_TREE | FRONTIER_GATHERS | FRONTIER_PUTS_BACK,
     .argument = "W",
     .n_parameters = 1,

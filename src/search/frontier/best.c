@@ -11,7 +11,7 @@ static struct frontier *best_open(const struct frontier_config *config) {
 
 const struct frontier_kind frontier_best = {
     .name = "best",
-    .summary = "the state first in which the expression is least",
+    .summary = "best-first search: expand the state with the lowest value of EXPR",
     .argument = "EXPR",
     .traits = FRONTIER_TREE | FRONTIER_GATHERS | FRONTIER_MEASURED,
     .open = best_open,

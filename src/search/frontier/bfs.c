@@ -423,7 +423,7 @@ static uint64_t *bfs_widths(struct frontier *f, size_t *bytes) {
 
 const struct frontier_kind frontier_bfs = {
     .name = "bfs",
-    .summary = "breadth-first: shortest counterexamples, fastest",
+    .summary = "breadth-first search: fastest, and finds shortest counterexamples",
     .strategy = "share/8+random",
     .traits = FRONTIER_SHORTEST | FRONTIER_GATHERS | FRONTIER_NUMBERED | FRONTIER_MOVES |
               FRONTIER_LEVELS,

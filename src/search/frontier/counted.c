@@ -14,7 +14,8 @@ static struct frontier *counted_open(const struct frontier_config *config) {
 
 const struct frontier_kind frontier_counted = {
     .name = "best:pseudo-root",
-    .summary = "the state first that lets most states go and stores fewest",
+    .summary =
+        "best-first search: expand the state that frees the most states and adds the fewest",
     .traits = FRONTIER_TREE | FRONTIER_GATHERS | FRONTIER_COUNTED,
     .open = counted_open,
     .counted = priority_counted,

@@ -411,7 +411,7 @@ static void dfs_report(const struct frontier *f, struct search_figures *figures)
 
 const struct frontier_kind frontier_dfs = {
     .name = "dfs",
-    .summary = "depth-first: follows one run to its end before the next",
+    .summary = "depth-first search: follows each path to its end before backtracking",
     .traits = FRONTIER_STACK | FRONTIER_PATH | FRONTIER_AHEAD | FRONTIER_MOVES,
     .open = dfs_open,
     .close = dfs_close,

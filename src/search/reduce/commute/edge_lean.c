@@ -47,7 +47,7 @@ static bool lean_pass(struct reduction *r, struct sink *sink) {
 
 const struct reduction_kind reduction_edge_lean = {
     .name = "edge-lean",
-    .summary = "events that commute are fired in one order only",
+    .summary = "explore independent transitions in one order only",
     .traits = REDUCTION_BESIDE,
     .open = lean_open,
     .close = lean_close,

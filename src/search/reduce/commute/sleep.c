@@ -164,7 +164,8 @@ static bool sleep_failed(const struct reduction *r) {
 
 const struct reduction_kind reduction_sleep = {
     .name = "sleep",
-    .summary = "sleep sets: 1 as tnf; 2 exact everywhere, but looks where every event leads",
+    .summary = "sleep sets: 1 is exact where tnf is; 2 is always exact, but computes the "
+               "target of every transition",
     .traits = REDUCTION_PATH | REDUCTION_ORDERED | REDUCTION_HEARS | REDUCTION_LOSES |
               REDUCTION_FAILS | REDUCTION_BESIDE,
     .least = 1,

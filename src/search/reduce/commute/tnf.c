@@ -212,7 +212,8 @@ static bool tnf_failed(const struct reduction *r) {
 
 const struct reduction_kind reduction_tnf = {
     .name = "tnf",
-    .summary = "only paths in trace normal form; exact where no event leads back to the stack",
+    .summary = "explore only paths in trace normal form; exact if no transition leads back to "
+               "the stack",
     .traits = REDUCTION_PATH | REDUCTION_ORDERED | REDUCTION_HEARS | REDUCTION_LOSES |
               REDUCTION_FAILS,
     .open = tnf_open,

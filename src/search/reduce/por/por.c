@@ -377,7 +377,8 @@ static bool por_pass(struct reduction *r, struct sink *sink) {
 
 const struct reduction_kind reduction_por = {
     .name = "por",
-    .summary = "partial order reduction: fewer states, with all deadlocks and errors",
+    .summary =
+        "partial order reduction: visits fewer states and preserves deadlocks and errors",
     .traits = REDUCTION_CHOOSES,
     .open = por_open,
     .close = por_close,
