@@ -179,7 +179,7 @@ bool sink_read(struct sink *sink, const char *path, uint32_t oldest, uint32_t *f
   }
   size_t got = read_all(sink, &header, sizeof header);
   if (got < sizeof magic || memcmp(header.magic, magic, sizeof magic) != 0)
-    fail(sink, "%.300s is no file that this program wrote", path);
+    fail(sink, "%.300s was not written by this program", path);
   else if (got < sizeof header || header.check != header_check(&header))
     fail_damaged(sink);
   else if (header.order != SINK_ORDER)
@@ -211,7 +211,7 @@ static bool read_block(struct sink *sink) {
   }
   whole = whole && read_all(sink, sink->buffer, block.bytes) == block.bytes;
   if (!whole)
-    fail(sink, "%.300s is not whole: it ends after %llu bytes", sink->path,
+    fail(sink, "%.300s is truncated: it ends after %llu bytes", sink->path,
          (unsigned long long)sink->done);
   else if (block.check != block_check(&block, sink->buffer))
     fail_damaged(sink);
@@ -262,7 +262,7 @@ void sink_pass(struct sink *sink, void *bytes, size_t n) {
 static bool commit_read(struct sink *sink) {
   uint8_t more;
   if (!sink->failed && (sink->at < sink->end || read_block(sink)))
-    fail(sink, "%.300s has more in it than this program knows", sink->path);
+    fail(sink, "%.300s contains data that this program does not recognise", sink->path);
   if (!sink->failed && read_all(sink, &more, 1) > 0)
     fail_damaged(sink);
   drop(sink);

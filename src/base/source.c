@@ -64,7 +64,7 @@ static const char *no_model(const struct stat *status) {
   if (S_ISDIR(status->st_mode))
     return "it is a directory";
   if (S_ISBLK(status->st_mode) || S_ISSOCK(status->st_mode))
-    return "it is no file of text";
+    return "it is not a text file";
   if (S_ISREG(status->st_mode) && status->st_size > (off_t)SOURCE_MAX)
     return too_large;
   return NULL;

@@ -43,7 +43,8 @@ static bool check_variable(struct shaping *s, uint32_t i) {
   const struct cairn_variable *v = &s->model->variable[i];
   const uint64_t n = v->n == 0 ? 1 : v->n, end = v->offset + n * v->bytes;
   if (!is_name(v->name))
-    return complain(s, arena_printf(s->arena, "the name of variable %u is no name of C", i));
+    return complain(s,
+                    arena_printf(s->arena, "the name of variable %u is not a C identifier", i));
   if (v->bytes != 1 && v->bytes != 2 && v->bytes != 4)
     return complain(
         s,
@@ -52,7 +53,7 @@ static bool check_variable(struct shaping *s, uint32_t i) {
   if (v->offset % v->bytes != 0)
     return complain(
         s, arena_printf(s->arena,
-                        "variable '%s' is at byte %u, which is no multiple of its %u bytes",
+                        "variable '%s' is at byte %u, which is not a multiple of its %u bytes",
                         v->name, v->offset, v->bytes));
   if (end > s->model->state_bytes)
     return complain(s,
@@ -77,10 +78,10 @@ static bool check_action(const struct shaping *s, uint32_t i) {
     const uint32_t *of = side == 0 ? a->reads : a->writes;
     for (uint32_t k = 0; k < n; k++)
       if (of == NULL || of[k] >= s->model->n_variables)
-        return complain(s,
-                        arena_printf(s->arena,
-                                     "action '%s' reads or writes a variable that there is not",
-                                     a->name));
+        return complain(
+            s,
+            arena_printf(s->arena, "action '%s' reads or writes a variable that does not exist",
+                         a->name));
   }
   return true;
 }
@@ -93,8 +94,8 @@ static bool check_conditions(const struct shaping *s) {
   for (uint32_t i = 0; i < m->n_labels; i++)
     if (!is_name(m->label[i].name) || m->label[i].holds == NULL)
       return complain(
-          s,
-          arena_printf(s->arena, "label %u has no function, or its name is no name of C", i));
+          s, arena_printf(s->arena,
+                          "label %u has no function, or its name is not a C identifier", i));
   for (uint32_t i = 0; i < m->n_errors; i++)
     if (m->error[i] == NULL)
       return complain(s, arena_printf(s->arena, "error %u has no text", i));

@@ -86,7 +86,7 @@ struct reader {
 static bool damaged(struct reader *r, const char *expected) {
   uint32_t begin = r->at < r->end ? r->at : r->end;
   struct span span = {r->source, begin, r->end};
-  diag_error(r->diag, span, "this is no trail, or a damaged one: expected %s", expected);
+  diag_error(r->diag, span, "this file is not a trail, or is damaged: expected %s", expected);
   return false;
 }
 
@@ -352,7 +352,7 @@ static bool read_error(struct reader *r, struct search_error *error) {
   else if (!take_word(r, " after"))
     return damaged(r, "'in' or 'after'");
   if (error->in_last_event && error->trail.n_events == 0)
-    return damaged(r, "'after', for there are no events");
+    return damaged(r, "'after', since there are no events");
   return finish_line(r);
 }
 

@@ -212,8 +212,8 @@ def damage(cairn, folder, random_):
         data[at] ^= 1 << random_.randrange(8)
         wrong += ask("byte %d damaged" % at, bytes(data))
         wrong += ask("cut at %d" % at, whole[:at])
-    wrong += ask("an empty file", b"", "no file that this program wrote")
-    wrong += ask("a model", open(ROUND, "rb").read(), "no file that this program wrote")
+    wrong += ask("an empty file", b"", "was not written by this program")
+    wrong += ask("a model", open(ROUND, "rb").read(), "was not written by this program")
     wrong += ask("a byte more", whole + b"x", "damaged")
     wrong += refused(way, "no file", ["--resume", other + ".none"], "No such file")
     wrong += refused(Way(cairn, RISING, "--order dfs --store tree", folder), "another model", ["--resume", way.file],

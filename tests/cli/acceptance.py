@@ -172,9 +172,9 @@ def check_what_is_said_of_pairs(t):
     system = SYSTEMS[0][0] + process("P", 2, "", [("q", "r", None, None, False), ("r", "q", 0, None, False)], "accept PAIRS;") + "SYSTEM;\n"
     t.file("m.dve", system.replace("PAIRS", "rabin (q; r)").replace("SYSTEM", "system async property P"))
     done = t.run("check", "m.dve")
-    assert "m.dve:6:10: warning: a pair (a; b) is read as: states of a come again and again, of b at last no more" in done.stderr, done.stderr
+    assert "m.dve:6:10: warning: a pair (a; b) is read as: states of a occur infinitely often, and states of b only finitely often" in done.stderr, done.stderr
     t.file("m.dve", system.replace("PAIRS", "streett (q; r)").replace("SYSTEM", "system async property P"))
-    assert "warning: a pair (a; b) is read as: if states of a come again and again, so do states of b" in t.run("check", "m.dve", status=1).stderr
+    assert "warning: a pair (a; b) is read as: if states of a occur infinitely often, so do states of b" in t.run("check", "m.dve", status=1).stderr
     t.file("m.dve", system.replace("PAIRS", "muller (q, r)").replace("SYSTEM", "system async property P"))
     assert t.run("check", "m.dve", status=1).stderr == ""
 

@@ -76,10 +76,10 @@ def check_shared_object(t):
 
 def check_what_a_model_says_wrong(t):
     for variables, says in {
-            '{.name = "x", .offset = 2, .bytes = 4}': "which is no multiple of its 4 bytes",
+            '{.name = "x", .offset = 2, .bytes = 4}': "which is not a multiple of its 4 bytes",
             '{.name = "x", .offset = 8, .bytes = 1}': "ends after the 8 bytes of a state",
             '{.name = "x", .bytes = 4, .n = 1u << 30}': "ends after the 8 bytes of a state",
-            '{.name = "x y", .bytes = 4}': "no name of C",
+            '{.name = "x y", .bytes = 4}': "not a C identifier",
             '{.name = "x", .bytes = 3}': "1, 2 or 4 are possible",
             '{.name = "x", .bytes = 4}, {.name = "y", .offset = 3, .bytes = 1}': "'y' and 'x' share byte 3",
     }.items():

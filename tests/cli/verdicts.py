@@ -111,8 +111,8 @@ def check_truncation_in_promela(t):
     t.file("m.pml", '#include "inner.h"\nbyte g = 250, a[2] = {1, 300};\ntypedef T { byte q = 500 };\nT t[3];\n'
            "active proctype P() { byte x = g + 10; int y = 300; run Q(y) }\n")
     said = t.run("check", "--warn", "truncation", "m.pml").stderr
-    for place, line in (("m.pml:2:26: warning: 300 is no byte: it is cut to 44", "byte g"),
-                        ("m.pml:3:22: warning: 500 is no byte: it is cut to 244", "typedef"),
+    for place, line in (("m.pml:2:26: warning: 300 does not fit in byte: it is truncated to 44", "byte g"),
+                        ("m.pml:3:22: warning: 500 does not fit in byte: it is truncated to 244", "typedef"),
                         ("m.pml:5:32: warning: an assigned value was cut to the variable's range: 260,", "active"),
                         ("inner.h:2:17: warning: an assigned value was cut to the variable's range: 300,", "proctype Q"),
                         ("inner.h:2:31: warning: an assigned value was cut to the variable's range: 294,", "proctype Q"),

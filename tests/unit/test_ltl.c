@@ -464,11 +464,11 @@ static void test_hoa_messages(void **state) {
   expect_refused("HOA: v1\nAcceptance: 1 Fin 0", "as Inf(0), and below the number of sets");
   expect_refused("HOA: v1\nAcceptance: 1 Fin(0", "')' is expected here");
   expect_refused("HOA: v1\nAcceptance: 1 (Fin(0) Inf(0))", "'&', '|' or ')' is expected here");
-  expect_refused("HOA: v1\nAcceptance: 1 !Fin(0)", "2:15: error: a condition of acceptance is");
-  expect_refused("HOA: v1\nAcceptance: many", "the number of sets of acceptance is expected");
+  expect_refused("HOA: v1\nAcceptance: 1 !Fin(0)", "2:15: error: an acceptance condition is");
+  expect_refused("HOA: v1\nAcceptance: many", "the number of acceptance sets is expected");
   expect_refused("HOA: v1\nFairness: 1", "formula:2:1: error: this part of the header is not");
   expect_refused("HOA: v1\nAP: 65", "at most 64");
-  expect_refused("HOA: v1\nAP: 2 \"p\" \"p\"", "this atomic proposition is there twice");
+  expect_refused("HOA: v1\nAP: 2 \"p\" \"p\"", "this atomic proposition appears twice");
   expect_refused("HOA: v1\nAlias: @a @b", "this alias is not defined before");
   expect_refused("HOA: v1\n--BODY--", "the header lacks Acceptance:");
   expect_refused("HOA: v1\nStates: 2000000", "at most 1000000");
@@ -481,8 +481,8 @@ static void test_hoa_messages(void **state) {
   expect_refused(BODY "State: 0 [0] 0 1", "some edges of this state have a label");
   expect_refused(BODY "State: [0] 0 [1] 1", "the state and this edge both have a label");
   expect_refused(BODY "State: 0 0 1", "edges without labels must be as many");
-  expect_refused(BODY "State: 0 State: 0", "this state is there twice");
-  expect_refused(BODY "State: 0 --ABORT--", "gave up");
+  expect_refused(BODY "State: 0 State: 0", "this state appears twice");
+  expect_refused(BODY "State: 0 --ABORT--", "aborted it");
   expect_refused(BODY "State: 0", "--END-- is expected");
   expect_refused(BODY "--END--\n" BODY "State: 0", "--END-- is expected");
 }
@@ -510,7 +510,7 @@ static void test_hoa_conditions(void **state) {
   expect_conditions(8, true, NULL);
   expect_conditions(9, true, "more than 256 alternatives when it is multiplied out");
   expect_conditions(32, false, NULL);
-  expect_conditions(33, false, "over more than 64 sets of acceptance");
+  expect_conditions(33, false, "over more than 64 acceptance sets");
   char deep[1100];
   memset(deep, '(', sizeof deep);
   memcpy(deep, "HOA: v1\nAcceptance: 0 ", 22);

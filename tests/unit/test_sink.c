@@ -135,7 +135,7 @@ static void finds_damage(void **state) {
     refuses(w, NULL);
     file[i] ^= (uint8_t)(1 << i % 8);
     store(w, file, i);
-    refuses(w, i < 8 ? "no file that this program wrote" : NULL);
+    refuses(w, i < 8 ? "was not written by this program" : NULL);
   }
   file[n] = 0;
   store(w, file, n + 1);
@@ -172,7 +172,7 @@ static void says_what_is_wrong(void **state) {
   struct world *w = *state;
   refuses(w, "No such file");
   store(w, (const uint8_t *)"proctype P() { skip }", 21);
-  refuses(w, "no file that this program wrote");
+  refuses(w, "was not written by this program");
   assert_true(sink_create(w->sink, w->path, FORMAT - 1) && sink_commit(w->sink));
   refuses(w, "an older version");
   assert_true(sink_create(w->sink, w->path, FORMAT + 1) && sink_commit(w->sink));
@@ -205,7 +205,7 @@ static void reads_to_the_end(void **state) {
   assert_true(sink_read(w->sink, w->path, FORMAT, &(uint32_t){FORMAT}));
   sink_section(w->sink, "first");
   assert_false(sink_commit(w->sink));
-  assert_non_null(strstr(sink_why(w->sink), "more in it"));
+  assert_non_null(strstr(sink_why(w->sink), "contains data that"));
 }
 
 /* What is not committed leaves the file of before, and nothing else. */

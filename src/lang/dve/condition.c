@@ -104,9 +104,9 @@ static void warn_of_pairs(struct conditions *s) {
   const bool is_rabin = s->a->kind == DVE_ACCEPTS_RABIN;
   diag_warning(s->l->diag, s->a->span,
                is_rabin
-                   ? "a pair (a; b) is read as: states of a come again and again, of b at last "
-                     "no more; other tools may have it the other way round"
-                   : "a pair (a; b) is read as: if states of a come again and again, so do "
+                   ? "a pair (a; b) is read as: states of a occur infinitely often, and states "
+                     "of b only finitely often; other tools may have it the other way round"
+                   : "a pair (a; b) is read as: if states of a occur infinitely often, so do "
                      "states of b; other tools may have it the other way round");
 }
 

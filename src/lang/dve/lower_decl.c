@@ -75,7 +75,8 @@ static bool lower_initial_value(struct dve_lower *l, const struct dve_expr *e,
     return false;
   *value = cut(type, given);
   if (*value != given)
-    diag_warning(l->diag, e->span, "%d is no %s: it is cut to %d", given, type->name, *value);
+    diag_warning(l->diag, e->span, "%d does not fit in %s: it is truncated to %d", given,
+                 type->name, *value);
   return true;
 }
 
@@ -89,7 +90,7 @@ static bool check_initial(struct dve_lower *l, const struct dve_variable *d,
     if (DVE_LOWER_ERROR(l, span, "an array is initialised by a list"))
       diag_hint(l->diag, "write {first, second, …}");
   } else {
-    (void)DVE_LOWER_ERROR(l, span, "'%s' is no array and takes one value", v->name);
+    (void)DVE_LOWER_ERROR(l, span, "'%s' is not an array and takes one value", v->name);
   }
   return false;
 }

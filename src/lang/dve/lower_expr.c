@@ -101,7 +101,7 @@ static struct ir_expr *lower_variable(struct dve_lower *l, const struct dve_expr
   if (v->is_array && e->a == NULL)
     warn_of_bare_array(l, e, v);
   if (!v->is_array && e->a != NULL) {
-    if (DVE_LOWER_ERROR(l, e->span, "'%s' is no array and takes no index", v->name))
+    if (DVE_LOWER_ERROR(l, e->span, "'%s' is not an array and takes no index", v->name))
       diag_add(l->diag, DIAG_NOTE, v->span, "it is declared here");
     return NULL;
   }
@@ -317,7 +317,7 @@ struct ir_expr *dve_lower_target(struct dve_lower *l, const struct dve_expr *e) 
     return NULL;
   }
   if (e->form != DVE_FORM_NAME) {
-    (void)DVE_LOWER_ERROR(l, e->span, "this is no variable that can be assigned to");
+    (void)DVE_LOWER_ERROR(l, e->span, "this is not a variable that can be assigned to");
     return NULL;
   }
   const struct dve_symbol *s = target_symbol(l, e);

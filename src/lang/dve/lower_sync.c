@@ -58,7 +58,7 @@ static bool lower_values(struct dve_lower *l, const struct dve_transition *t,
 
 static void report_channel(struct dve_lower *l, struct span name) {
   if (dve_names_find(l->names, NULL, false, name) != NULL)
-    (void)DVE_LOWER_ERROR(l, name, "'%.*s' is no channel", DVE_NAME(name));
+    (void)DVE_LOWER_ERROR(l, name, "'%.*s' is not a channel", DVE_NAME(name));
   else if (DVE_LOWER_ERROR(l, name, "unknown channel '%.*s'", DVE_NAME(name)))
     dve_suggest(l, DVE_SYMBOL_CHANNEL, NULL, name);
 }

@@ -99,7 +99,7 @@ bool dve_expect_name(struct dve_parser *p, const char *what, struct span *name) 
   bool silent = p->panic;
   dve_unexpected(p, what);
   if (is_keyword && !silent)
-    diag_hint(p->diag, "'%s' is a word of the language and cannot be a name",
+    diag_hint(p->diag, "'%s' is a reserved word and cannot be a name",
               dve_token_name(p->token.kind));
   return false;
 }

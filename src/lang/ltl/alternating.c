@@ -289,6 +289,6 @@ struct alternating *alternating_of(struct core_set *set, const struct core *f,
   if (b.failed)
     return NULL;
   find_reach(a);
-  *why = "it has more than 64 operators that promise something";
+  *why = "it has more than 64 eventualities";
   return number_marks(a) ? a : NULL;
 }

@@ -108,7 +108,7 @@ static bool read_atoms(struct reader *r) {
     hoa->atom[i] = text_of(r, place);
     for (uint32_t k = 0; k < i; k++)
       if (strcmp(hoa->atom[i], hoa->atom[k]) == 0)
-        return hoa_text_refuse_at(&r->text, place, "this atomic proposition is there twice");
+        return hoa_text_refuse_at(&r->text, place, "this atomic proposition appears twice");
   }
   return true;
 }
@@ -234,7 +234,7 @@ static bool define(struct reader *r, struct hoa_token place, uint32_t state) {
   while (r->defined.n <= state)
     *ARENA_PUSH(r->arena, &r->defined) = false;
   if (r->defined.at[state])
-    return hoa_text_refuse_at(&r->text, place, "this state is there twice");
+    return hoa_text_refuse_at(&r->text, place, "this state appears twice");
   r->defined.at[state] = true;
   return true;
 }
@@ -274,8 +274,9 @@ static bool read_edge(struct reader *r, struct state *s) {
     s->n_explicit++;
   } else {
     if (r->hoa->n_atoms > IMPLICIT_ATOMS || s->n_implicit >> r->hoa->n_atoms != 0)
-      return hoa_text_refuse_at(&r->text, place,
-                                "this edge has no label, and there are more than letters");
+      return hoa_text_refuse_at(
+          &r->text, place,
+          "this edge has no label, and the state has more edges than the alphabet has letters");
     e.label = implicit(r, s->n_implicit++);
   }
   if (s->n_explicit > 0 && s->n_implicit > 0)
@@ -312,7 +313,7 @@ static bool read_body(struct reader *r) {
     if (!read_state(r))
       return false;
   if (hoa_text_spells(&r->text, "--ABORT--"))
-    return hoa_text_refuse(&r->text, "whoever wrote this automaton gave up");
+    return hoa_text_refuse(&r->text, "the tool that wrote this automaton aborted it");
   if (!hoa_text_spells(&r->text, "--END--"))
     return hoa_text_refuse(&r->text, "State:, an edge or --END-- is expected here");
   return true;
@@ -362,8 +363,8 @@ static bool finish(struct reader *r) {
   r->hoa->buchi = remove_fin(r->arena, n_states, initial, &r->edges, &r->acceptance.condition);
   if (r->hoa->buchi == NULL)
     return hoa_text_refuse(
-        &r->text, "the automaton is too large for its condition of acceptance, which has "
-                  "many alternatives: let another tool rewrite it to Büchi acceptance");
+        &r->text, "the automaton is too large for its acceptance condition, which has many "
+                  "alternatives: let another tool rewrite it to Büchi acceptance");
   return check_stutter(r);
 }
 

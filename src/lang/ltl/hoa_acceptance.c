@@ -45,7 +45,7 @@ static bool read_set(struct hoa_acceptance_reader *r, bool is_inf, struct accept
   const uint32_t mark = mark_of(r->out, r->text->token.value, inverted);
   if (mark == 64)
     return hoa_text_refuse(r->text,
-                           "a condition over more than 64 sets of acceptance cannot be read");
+                           "a condition over more than 64 acceptance sets cannot be read");
   hoa_text_take(r->text);
   const uint64_t bit = UINT64_C(1) << mark;
   *out = acceptance_of(r->arena, is_inf ? (struct acceptance_alternative){bit, 0}
@@ -72,7 +72,7 @@ static bool read_unary(struct hoa_acceptance_reader *r, struct acceptance *out) 
     return read_set(r, is_inf, out);
   r->text->token = word;
   return hoa_text_refuse(r->text,
-                         "a condition of acceptance is expected here: Inf, Fin, t, f or '('");
+                         "an acceptance condition is expected here: Inf, Fin, t, f or '('");
 }
 
 static bool read_and(struct hoa_acceptance_reader *r, struct acceptance *out) {
@@ -108,7 +108,7 @@ bool hoa_acceptance_read(struct hoa_acceptance_reader *r) {
   *r->out = (struct hoa_acceptance){0};
   r->depth = 0;
   if (r->text->token.kind != HOA_T_NUMBER || r->text->token.value == UINT32_MAX)
-    return hoa_text_refuse(r->text, "the number of sets of acceptance is expected here");
+    return hoa_text_refuse(r->text, "the number of acceptance sets is expected here");
   r->out->n_sets = r->text->token.value;
   hoa_text_take(r->text);
   return read_or(r, &r->out->condition);

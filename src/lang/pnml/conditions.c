@@ -70,7 +70,7 @@ static const struct symmetric_condition *compare(struct reader *r, const struct 
   for (uint32_t i = 0; i < n; i++)
     fine = fine && fits(&left.at[0].cell[i], &right.at[0].cell[i]);
   if (!fine || (in_order && n != 1)) {
-    reader_fail(r, node, "'%s' cannot compare these: they are no two values of one sort",
+    reader_fail(r, node, "'%s' cannot compare these: they are not values of the same sort",
                 node->name);
     return NULL;
   }
@@ -124,9 +124,9 @@ const struct symmetric_condition *reader_condition(struct reader *r,
     if (xml_is(node, operators[i].name))
       return operators[i].kind >= SYMMETRIC_EQ ? compare(r, node, operators[i].kind, transition)
                                                : join(r, node, operators[i].kind, transition);
-  reader_fail(r, node,
-              "'%s' is not supported: of conditions, comparisons of values, and, or, not, "
-              "imply are read",
-              node->name);
+  reader_fail(
+      r, node,
+      "'%s' is not supported: a condition may use only comparisons, and, or, not and imply",
+      node->name);
   return NULL;
 }

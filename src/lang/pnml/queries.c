@@ -69,7 +69,7 @@ static const struct net_term *read_names(struct queries *q, const struct xml_nod
 static const struct net_term *read_constant(struct queries *q, const struct xml_node *node) {
   int64_t value = 0;
   if (!reader_number(node->text, &value))
-    return fail(q, node, "'%.40s' is no integer", node->text);
+    return fail(q, node, "'%.40s' is not an integer", node->text);
   return ask_constant(&q->ask, value);
 }
 
@@ -128,7 +128,7 @@ static const struct net_term *read_state(struct queries *q, const struct xml_nod
     return ask_constant(&q->ask, xml_is(node, "true"));
   if (xml_is(node, "deadlock"))
     return read_deadlock(q);
-  return fail(q, node, "'%s' is not known in a formula about markings", node->name);
+  return fail(q, node, "'%s' is not supported in a state formula", node->name);
 }
 
 /* ---- formulas
@@ -259,7 +259,7 @@ static const struct ltl_node *read_path(struct path *p, const struct xml_node *n
       const struct ltl_node *a = read_operand(p, node);
       return a == NULL ? NULL : make(p, unary[i].op, a, NULL, node);
     }
-  (void)fail(p->q, node, "'%s' is not known in a formula about runs", node->name);
+  (void)fail(p->q, node, "'%s' is not supported in a path formula", node->name);
   return NULL;
 }
 
@@ -274,7 +274,7 @@ static bool read_runs(struct queries *q, const struct xml_node *node, bool negat
   const bool exists = xml_is(node, "exists-path");
   struct path p = {.q = q};
   if (has_quantifier(node)) {
-    refuse(query, "formulas of CTL are not answered");
+    refuse(query, "CTL formulas are not supported");
     return true;
   }
   const struct ltl_node *root = read_path(&p, node->child);
@@ -319,7 +319,8 @@ static bool read_formula(struct queries *q, const struct xml_node *node,
   }
   bool all = xml_is(node, "all-paths");
   if (!all && !xml_is(node, "exists-path"))
-    return fail(q, node, "'%s' is no formula of the contest", node->name) != NULL;
+    return fail(q, node, "'%s' is not a formula of the Model Checking Contest", node->name) !=
+           NULL;
   const struct xml_node *inner = only_child(q, node);
   if (inner == NULL)
     return false;
@@ -355,7 +356,7 @@ bool queries_read(struct queries_list *list, const struct net *net, struct diag 
   ask_open(&q->ask, net, diag);
   if (!xml_is(root, "property-set") ||
       (root->space != NULL && strncmp(root->space, space, strlen(space)) != 0))
-    return fail(q, root, "this is no file of formulas: the outermost element is '%s'",
+    return fail(q, root, "this is not a formula file: the outermost element is '%s'",
                 root->space == NULL
                     ? root->name
                     : arena_printf(net->arena, "%s' of '%s", root->name, root->space)) != NULL;

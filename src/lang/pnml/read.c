@@ -184,7 +184,8 @@ static int64_t number_of(struct pages *p, const struct xml_node *element, const 
   if (reader_number(digits, &value) && value >= 0 && value <= INT32_MAX)
     return value;
   reader_fail(&p->reader, text == NULL ? element : text,
-              "'%.40s' is no number of tokens: an integer from 0 to %d", digits, INT32_MAX);
+              "'%.40s' is not a number of tokens: expected an integer from 0 to %d", digits,
+              INT32_MAX);
   return fallback;
 }
 
@@ -286,7 +287,7 @@ static const struct xml_node *find_net(struct pages *p, const struct xml_node *r
   struct reader *r = &p->reader;
   if (!xml_is(root, "pnml") ||
       (root->space != NULL && strncmp(root->space, space, strlen(space)) != 0)) {
-    reader_fail(r, root, "this is no PNML: the outermost element is '%s'%s%s", root->name,
+    reader_fail(r, root, "this is not PNML: the outermost element is '%s'%s%s", root->name,
                 root->space == NULL ? "" : " of ", root->space == NULL ? "" : root->space);
     return NULL;
   }

@@ -171,7 +171,7 @@ static bool read_part(struct reader *r, const struct xml_node *element, uint32_t
     int64_t moved = sort->first + value - of->first; /* of one range in another */
     bool fits = sort == of || (sort->value == NULL && of->value == NULL);
     if (!fits || moved < 0 || moved >= of->n_values)
-      return reader_fail(r, at, "this is no value of the sort that is parted");
+      return reader_fail(r, at, "this is not a value of the partitioned sort");
     if (part[moved] != NAMES_NONE)
       fine = reader_fail(r, at, "this value is in two parts");
     part[moved] = number;
@@ -186,7 +186,7 @@ static const struct symmetric_sort *read_partition(struct reader *r,
       base == NULL || xml_is(base, "partitionelement") ? NULL : reader_sort(r, base);
   if (of == NULL || !of->is_basic) {
     if (diag_errors(r->diag) == 0)
-      reader_fail(r, node, "a partition begins with the sort that it parts, a basic one");
+      reader_fail(r, node, "a partition must begin with the basic sort that it divides");
     return NULL;
   }
   const struct symmetric_sort *parts = read_enumeration(r, node, "partitionelement");
@@ -285,8 +285,8 @@ const struct symmetric_sort *reader_sort(struct reader *r, const struct xml_node
   if (xml_is(node, "productsort"))
     return read_product(r, node);
   reader_fail(r, node,
-              "'%s' is not supported: of sorts, those of symmetric nets are read (dot, "
-              "enumerations, ranges of integers, products, partitions)",
+              "'%s' is not supported: only the sorts of symmetric nets are (dot, enumerations, "
+              "ranges of integers, products, partitions)",
               node->name);
   return NULL;
 }
@@ -324,10 +324,10 @@ void reader_declare(struct reader *r, const struct xml_node *declarations) {
     if (xml_is(at, "variabledecl"))
       read_variable(r, at);
     else if (!xml_is(at, "namedsort") && !xml_is(at, "partition"))
-      reader_fail(r, at,
-                  "'%s' is not supported: of declarations, namedsort, variabledecl and "
-                  "partition are read",
-                  at->name);
+      reader_fail(
+          r, at,
+          "'%s' is not supported: a declaration must be namedsort, variabledecl or partition",
+          at->name);
   }
   /* Constants are known once their sorts are read. */
   for (uint32_t i = 0; i < r->sort.n; i++)

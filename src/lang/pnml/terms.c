@@ -21,7 +21,7 @@ static bool read_term(const struct term *, const struct xml_node *, struct symme
 
 static bool fail_kind(const struct term *t, const struct xml_node *node) {
   return reader_fail(t->r, node,
-                     "'%s' is not supported here: of terms, those of symmetric nets are read",
+                     "'%s' is not supported here: only the terms of symmetric nets are",
                      node->name);
 }
 
@@ -150,8 +150,8 @@ static bool read_part(const struct term *t, const struct xml_node *node,
   if (!read_one(t, node, &cell))
     return false;
   if (cell.sort != sort->parted || cell.part != NULL)
-    return reader_fail(t->r, node, "the value is of another sort than the partition '%s' parts",
-                       id);
+    return reader_fail(t->r, node,
+                       "the value is not of the sort that the partition '%s' divides", id);
   if (cell.kind == SYMMETRIC_CONST)
     cell = (struct symmetric_cell){
         .kind = SYMMETRIC_CONST, .sort = sort, .value = sort->part[cell.value]};
@@ -250,7 +250,7 @@ static bool add_sum(const struct term *t, const struct xml_node *node,
     for (uint32_t k = 0; fits && k < sum->sort->n_cells; k++)
       fits = fit_cell(&row->cell[k], sum->sort->cell[k]);
   }
-  return fits || reader_fail(t->r, node, "the term is of another sort than is wanted here");
+  return fits || reader_fail(t->r, node, "the term has the wrong sort");
 }
 
 static bool read_sum(const struct term *t, const struct xml_node *node, bool subtract,
@@ -277,7 +277,7 @@ static bool read_multiple(const struct term *t, const struct xml_node *node,
     if (xml_is(operand, "numberconstant")) {
       const char *value = xml_attribute(operand, "value");
       if (value == NULL || !reader_number(value, &times) || times < 0)
-        return reader_fail(t->r, operand, "a number of tokens is an integer from 0 on");
+        return reader_fail(t->r, operand, "a number of tokens must be a non-negative integer");
       continue;
     }
     struct symmetric_sum part = {.n = 0};

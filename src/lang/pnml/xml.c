@@ -201,7 +201,7 @@ static void refuse_entity(void *context, const xmlChar *name, int type, const xm
   struct reader *r = context;
   (void)name, (void)type, (void)public, (void)system, (void)content;
   fail_at(r, offset_now(r),
-          "the text declares an entity, and those are not read: write out what it means");
+          "the text declares an entity, which is not supported: replace it with its value");
 }
 
 /* The ones of XML itself are known without this. */
@@ -223,10 +223,10 @@ static void note_error(void *context, XML_REPORTED *error) {
   if (r->failed || error->level < XML_ERR_ERROR)
     return;
   static const char own[] = "internal error: ";
-  char said[200] = "the text is no XML";
+  char said[200] = "the text is not well-formed XML";
   if (error->message != NULL) {
     size_t skip = strncmp(error->message, own, strlen(own)) == 0 ? strlen(own) : 0;
-    snprintf(said, sizeof said, "the text is no XML: %s", error->message + skip);
+    snprintf(said, sizeof said, "the text is not well-formed XML: %s", error->message + skip);
   }
   size_t n = strlen(said);
   while (n > 0 && (said[n - 1] == '\n' || said[n - 1] == ' '))
@@ -276,7 +276,7 @@ static void read_all(struct reader *r) {
   r->library.xmlCtxtUseOptions(r->parser, XML_PARSE_NONET | XML_PARSE_HUGE);
   r->library.xmlParseDocument(r->parser);
   if (r->root == NULL || r->depth > 0)
-    fail_at(r, r->source->length, "the text is no XML: it ends too early");
+    fail_at(r, r->source->length, "the text is not well-formed XML: it ends too early");
 }
 
 struct xml_node *xml_read(struct arena *arena, struct diag *diag, const struct source *source) {

@@ -1,6 +1,6 @@
 // rule: A declaration that is passed again gives the initial value again, to all elements.
 // cairn: verified 15 14
-// note: starts anew each time
+// note: is reinitialised each time
 // spin: 15 15 1
 byte n;
 active proctype P() {

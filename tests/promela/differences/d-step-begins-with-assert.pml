@@ -1,6 +1,6 @@
 // rule: Nothing else happens in the middle of a handshake.
 // cairn: verified 70 128
-// note: in the middle of a handshake
+// note: during a rendezvous of other processes; Spin may run it in the middle of one
 // spin: 70 136 0
 chan q = [0] of { bit };
 byte x;

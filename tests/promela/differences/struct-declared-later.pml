@@ -1,6 +1,6 @@
 // rule: A declaration that is passed again gives the initial values again.
 // cairn: verified 13 12
-// note: starts anew each time
+// note: is reinitialised each time
 // spin: 13 13 1
 typedef T { byte b = 3 };
 byte n;

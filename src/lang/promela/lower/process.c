@@ -127,8 +127,8 @@ static void note_dstep(struct promela_lower *l, const struct promela_stmt *first
                             first->kind == PROMELA_PRINTM))
     promela_remark(
         l->model, l->diag, first->span,
-        "a d_step that begins with this waits while others shake hands; Spin may run "
-        "it in the middle of a handshake, and counts further transitions",
+        "a d_step that begins with this waits during a rendezvous of other processes; Spin may "
+        "run it in the middle of one, and counts further transitions",
         NULL);
 }
 

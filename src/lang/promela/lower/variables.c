@@ -119,7 +119,7 @@ static void warn_of_cut(struct promela_lower *l, const struct promela_variable *
     if (l->cut.at[i] == v)
       return;
   *ARENA_PUSH(l->arena, &l->cut) = v;
-  diag_warning(l->diag, span, "%d is no %s: it is cut to %d", value, type->name,
+  diag_warning(l->diag, span, "%d does not fit in %s: it is truncated to %d", value, type->name,
                ir_cut(value, type->bits, type->is_signed));
 }
 
@@ -245,7 +245,7 @@ static void refuse_initial(struct promela_lower *l, const struct promela_variabl
   bool scalar = v->channel == NULL && v->type.base != PROMELA_STRUCT;
   if (scalar && !known_values(l, v, type_of(l, &v->type), values))
     diag_error(l->diag, v->initial->span,
-               "the initial value of a global variable must be known beforehand");
+               "the initial value of a global variable must be known at compile time");
 }
 
 void lower_globals(struct promela_lower *l) {

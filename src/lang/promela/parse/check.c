@@ -73,8 +73,8 @@ static void warn_of_cut(struct promela_parser *p, const struct promela_stmt *stm
   if (value >= low && value < low + size)
     return;
   const int64_t cut = ((value - low) % size + size) % size + low;
-  diag_warning(p->diag, stmt->a->span, "%lld is no %s: it is cut to %lld", (long long)value,
-               names[type->base], (long long)cut);
+  diag_warning(p->diag, stmt->a->span, "%lld does not fit in %s: it is truncated to %lld",
+               (long long)value, names[type->base], (long long)cut);
   diag_hint(p->diag, "values from %lld to %lld fit", (long long)low,
             (long long)(low + size - 1));
 }
@@ -85,7 +85,7 @@ static bool check_assigned(struct promela_parser *p, const struct promela_stmt *
     return true;
   const struct promela_mtype *set = target->type.mtype;
   if (target->type.base == PROMELA_CHAN && stmt->a == NULL) {
-    promela_error(p, promela_place_of(target), "a channel cannot be counted with");
+    promela_error(p, promela_place_of(target), "a channel cannot be used in arithmetic");
     return false;
   }
   if (stmt->a == NULL)
@@ -114,7 +114,8 @@ static bool check_message(struct promela_parser *p, const struct promela_stmt *s
   if (stmt->a->type.base != PROMELA_CHAN && stmt->a->type.base != PROMELA_BYTE &&
       stmt->a->type.base != PROMELA_PID && stmt->a->type.base != PROMELA_SHORT &&
       stmt->a->type.base != PROMELA_INT) {
-    promela_error(p, promela_place_of(stmt->a), "'%s' is no channel", stmt->a->variable->name);
+    promela_error(p, promela_place_of(stmt->a), "'%s' is not a channel",
+                  stmt->a->variable->name);
     return false;
   }
   uint64_t n = 0;
@@ -148,7 +149,8 @@ bool promela_check_stmt(struct promela_parser *p, const struct promela_stmt *stm
   const bool in_trace = process == PROMELA_TRACE || process == PROMELA_NOTRACE;
   const struct promela_place place = {.span = stmt->span, .call = stmt->call};
   if (in_trace && !is_event(stmt->kind)) {
-    if (promela_error(p, place, "this is no event: only sends and receives can be in a trace"))
+    if (promela_error(p, place,
+                      "this is not an event: only sends and receives can be in a trace"))
       promela_hint(p, "a trace describes the order of messages on global channels");
     return false;
   }

@@ -19,7 +19,7 @@ static bool parse_list(struct promela_parser *p, struct promela_variable *variab
   const struct promela_place begin = p->token.place;
   promela_advance(p);
   if (!variable->is_array) {
-    promela_error(p, begin, "'%s' is no array: it has one value", variable->name);
+    promela_error(p, begin, "'%s' is not an array: it has one value", variable->name);
     return false;
   }
   if (!promela_parse_exprs(p, &variable->list))
@@ -61,7 +61,7 @@ static bool parse_initial(struct promela_parser *p, const struct declaration *d,
   if (promela_at(p, PROMELA_T_OPEN_INDEX)) {
     const struct promela_place place = p->token.place;
     if (variable->type.base != PROMELA_CHAN) {
-      promela_error(p, place, "'%s' is no channel", variable->name);
+      promela_error(p, place, "'%s' is not a channel", variable->name);
       return false;
     }
     variable->channel = promela_parse_channel(p);
@@ -218,7 +218,7 @@ static bool parse_rest(struct promela_parser *p, const struct declaration *d,
     return false;
   if (d->visibility == PROMELA_HIDDEN &&
       (d->where == PROMELA_DECL_LOCAL || d->type.base == PROMELA_CHAN)) {
-    promela_error(p, place, "only global variables that are no channels can be hidden");
+    promela_error(p, place, "only global variables other than channels can be hidden");
     return false;
   }
   if (d->where == PROMELA_DECL_PARAMETER && !check_parameter(p, variable))

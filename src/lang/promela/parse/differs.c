@@ -56,13 +56,13 @@ static void note_receive(struct promela_parser *p, const struct promela_stmt *st
     const struct promela_expr *target = stmt->arguments.at[i];
     if (target->kind == PROMELA_VARIABLE && depends_on(stmt, target->variable))
       promela_remark(p->model, p->diag, stmt->span,
-                     "this receive changes what says which channel or message it is; Spin does "
-                     "not take it back rightly, and its search loses states",
+                     "this receive changes a variable that selects its channel or message; "
+                     "Spin does not undo it correctly, and its search loses states",
                      NULL);
     else if (target->kind == PROMELA_VARIABLE && is_in_target(stmt, target->variable))
       promela_remark(p->model, p->diag, stmt->span,
-                     "this receive changes the index of what it assigns; Spin takes back "
-                     "another element, and its search loses states or adds some",
+                     "this receive changes the index of what it assigns; Spin restores the "
+                     "wrong element, and its search loses states or adds some",
                      NULL);
   }
 }
@@ -109,8 +109,8 @@ void promela_note_declaration(struct promela_parser *p, const struct promela_stm
     const struct promela_variable *v = stmt->variables.at[i];
     if (v->type.base == PROMELA_STRUCT || (v->is_array && v->initial == NULL))
       promela_remark(p->model, p->diag, v->span,
-                     "all of this starts anew each time; in Spin only the first element of an "
-                     "array does, and nothing of a struct",
+                     "the whole variable is reinitialised each time; Spin reinitialises only "
+                     "the first element of an array, and no field of a struct",
                      NULL);
   }
 }

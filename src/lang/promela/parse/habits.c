@@ -147,5 +147,5 @@ void promela_hint_for(struct promela_parser *p, const char *wanted) {
   else if (hint_for_c(p, wanted))
     return;
   else if (promela_is_word(p->token.kind) && strstr(wanted, "name") != NULL)
-    promela_hint(p, "'%s' is a word of the language", promela_token_name(p->token.kind));
+    promela_hint(p, "'%s' is a reserved word", promela_token_name(p->token.kind));
 }

@@ -54,7 +54,7 @@ static bool check_collection(struct promela_parser *p, const struct promela_stmt
     return true;
   }
   if (!of->variable->is_array || of->a != NULL) {
-    promela_error(p, promela_place_of(of), "'%s' is no array and no channel",
+    promela_error(p, promela_place_of(of), "'%s' is neither an array nor a channel",
                   of->variable->name);
     return false;
   }

@@ -131,7 +131,7 @@ static bool parse_send(struct promela_parser *p, struct promela_stmt *stmt) {
 bool promela_parse_message(struct promela_parser *p, struct promela_stmt *stmt) {
   const struct promela_expr *channel = stmt->a;
   if (channel->kind != PROMELA_VARIABLE && channel->kind != PROMELA_FIELD) {
-    promela_error(p, promela_place_of(channel), "this is no channel");
+    promela_error(p, promela_place_of(channel), "this is not a channel");
     return false;
   }
   if (p->proctype != NULL && p->proctype->kind == PROMELA_NEVER) {

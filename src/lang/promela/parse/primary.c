@@ -23,7 +23,7 @@ static struct promela_expr *parse_number(struct promela_parser *p) {
   errno = 0;
   const long long value = strtoll(text, &end, 10);
   if (*end != '\0') {
-    if (promela_error(p, token.place, "this is no number"))
+    if (promela_error(p, token.place, "this is not a number"))
       promela_hint(p,
                    "numbers are written with decimal digits; a name does not begin with one");
     return NULL;
@@ -195,9 +195,10 @@ static struct promela_expr *parse_predefined(struct promela_parser *p) {
     const struct promela_place begin = p->token.place;
     const bool is_own = names[i].kind == PROMELA_PID_VALUE || names[i].kind == PROMELA_PRIORITY;
     if (is_own && p->is_asked) {
-      promela_error(p, begin,
-                    "'%s' is of the process that asks, and here none does: write a number",
-                    names[i].text);
+      promela_error(
+          p, begin,
+          "'%s' refers to the current process, and there is none here: write a number",
+          names[i].text);
       return NULL;
     }
     /* A claim asks as process 0, of priority 1. */
@@ -232,7 +233,8 @@ static bool parse_index(struct promela_parser *p, struct promela_expr *e, bool w
       return false;
     int32_t value;
     if (!variable->is_array && !(promela_fold(e->a, &value) && value == 0))
-      return promela_error(p, promela_place_of(e), "'%s' is no array", variable->name), false;
+      return promela_error(p, promela_place_of(e), "'%s' is not an array", variable->name),
+             false;
     if (e->a->height >= e->height)
       e->height = e->a->height + 1;
   } else if (variable->is_array && (!whole || promela_at(p, PROMELA_T_DOT))) {
@@ -266,8 +268,8 @@ static struct promela_expr *parse_variable(struct promela_parser *p, struct prom
     }
     const char *field = arena_text(p->arena, p->token.text, p->token.length);
     if (e->type.base != PROMELA_STRUCT) {
-      if (promela_error(p, place, "'%s' is no struct: it has no field '%s'", e->variable->name,
-                        field) &&
+      if (promela_error(p, place, "'%s' is not a struct: it has no field '%s'",
+                        e->variable->name, field) &&
           e->type.base == PROMELA_CHAN)
         promela_hint(p, "a message is sent by c!value, and received by c?variable");
       return NULL;

@@ -238,7 +238,7 @@ static void resolve_remote(struct promela_parser *p, const struct promela_late *
   if (variable->is_array && e->b->a == NULL)
     promela_complain(p, late->place, "the array '%s' needs an index here", variable->name);
   else if (!variable->is_array && e->b->a != NULL)
-    promela_complain(p, late->place, "'%s' is no array", variable->name);
+    promela_complain(p, late->place, "'%s' is not an array", variable->name);
 }
 
 void promela_resolve_lates(struct promela_parser *p) {

@@ -69,7 +69,7 @@ static void check_format(struct promela_parser *p, const struct promela_stmt *st
   uint32_t wanted = 0;
   for (const char *at = strchr(stmt->text, '%'); at != NULL; at = strchr(at, '%')) {
     if (at[1] != '%' && (at[1] == '\0' || strchr("cdeoux", at[1]) == NULL)) {
-      diag_add(p->diag, DIAG_WARNING, span, "'%%%.1s' is no conversion of printf", at + 1);
+      diag_add(p->diag, DIAG_WARNING, span, "'%%%.1s' is not a printf conversion", at + 1);
       diag_hint(p->diag, "there are %%c, %%d, %%e, %%o, %%u, %%x and %%%%");
       return;
     }

@@ -45,7 +45,8 @@ struct promela_sequence *promela_parse_block(struct promela_parser *p, const cha
 static void warn_of_else(struct promela_parser *p, const struct promela_sequence *option) {
   for (uint32_t i = 1; i < option->n; i++)
     if (option->at[i]->kind == PROMELA_ELSE) {
-      diag_warning(p->diag, option->at[i]->span, "this 'else' begins no option");
+      diag_warning(p->diag, option->at[i]->span,
+                   "this 'else' is not the first statement of an option");
       promela_hint(p, "an option begins with '::', as in :: else -> skip");
     }
 }

@@ -61,7 +61,7 @@ static struct value number(struct reader *r) {
   const uint64_t value = strtoull(text, &end, 0);
   if (strspn(end, "uUlL") != strlen(end)) {
     r->at--;
-    return fail(r, "this is no whole number");
+    return fail(r, "this is not an integer");
   }
   return (struct value){(int64_t)value, value > INT64_MAX || strpbrk(end, "uU") != NULL};
 }

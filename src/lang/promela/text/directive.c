@@ -154,14 +154,14 @@ static void include_file(struct promela_preprocessor *pp, const struct promela_t
       return;
   if (pp->files.n > PROMELA_MAX_FILES || ++pp->n_opened > PROMELA_MAX_OPENED) {
     if (is_open(pp, path))
-      promela_pp_fail(pp, span, "'%.200s' includes itself without an end", path);
+      promela_pp_fail(pp, span, "'%.200s' includes itself recursively", path);
     else
       promela_pp_fail(pp, span, "too many files are included (more than %u deep or %u in all)",
                       PROMELA_MAX_FILES, PROMELA_MAX_OPENED);
     return;
   }
   if (name->length == 2 || memchr(name->text, '\0', name->length) != NULL) {
-    promela_pp_fail(pp, span, "this is no name of a file");
+    promela_pp_fail(pp, span, "this is not a file name");
     return;
   }
   const char *why = NULL;
@@ -184,8 +184,8 @@ static void read_include(struct promela_preprocessor *pp, const struct promela_t
     promela_pp_fail(pp, line->n > 0 ? line->at[0].place.span : where,
                     "expected a file's name in double quotes after #include");
     if (line->n > 0 && line->at[0].kind == PROMELA_T_LT)
-      diag_hint(pp->diag, "what C has in such files is not needed: printf and assert are "
-                          "statements of the language");
+      diag_hint(pp->diag,
+                "C headers are not needed: printf and assert are statements of the language");
     return;
   }
   const struct promela_token name = list->at[0];

@@ -73,7 +73,7 @@ static void paste(struct promela_preprocessor *pp, struct promela_token *left,
   if (token.length != length)
     token.kind = PROMELA_T_OTHER;
   if (token.kind == PROMELA_T_OTHER && !is_c_token(text)) {
-    promela_pp_fail(pp, where, "'##' joins '%.*s' and '%.*s' to what is no token",
+    promela_pp_fail(pp, where, "'##' joins '%.*s' and '%.*s' into an invalid token",
                     (int)(left->length < 40 ? left->length : 40), left->text,
                     (int)(right->length < 40 ? right->length : 40), right->text);
     return;
