@@ -59,8 +59,8 @@ static bool has_run(const struct bench *b, const char *name) {
   }
   closest = diag_closest(name, names, b->plan->rows.n);
   fail_with(2,
-            closest == NULL ? "no run has the name '%.80s'"
-                            : "no run has the name '%.80s'; did you mean '%s'?",
+            closest == NULL ? "there is no run named '%.80s'"
+                            : "there is no run named '%.80s'; did you mean '%s'?",
             name, closest);
   return false;
 }
@@ -72,10 +72,10 @@ static int prepare(struct bench *b) {
   const bool direct = direct_asked(b->o);
   const enum option lacking = direct ? OPTIONS : direct_option(b->o);
   if (lacking != OPTIONS)
-    return fail_with(2, "--%s is for models: a suite says itself how its models are searched",
+    return fail_with(2, "--%s applies only to models: a suite specifies its own search options",
                      options_entry(lacking)->name);
   if (!direct && b->o->n_operands > 1)
-    return fail_with(2, "unexpected '%s': a suite is measured alone", b->o->operand[1]);
+    return fail_with(2, "unexpected '%s': a suite must be the only operand", b->o->operand[1]);
   const struct source *source =
       direct ? direct_suite(b->arena, b->o, &why) : source_read(b->arena, path, &why);
   if (source == NULL && direct)
@@ -93,8 +93,8 @@ static int prepare(struct bench *b) {
   if (diag_errors(diag) > 0)
     return 2;
   if (plan->rows.n == 0)
-    return fail_with(2, n_only > 0 ? "%s: no row fits --only" : "%s: there is nothing to run",
-                     path);
+    return fail_with(
+        2, n_only > 0 ? "%s: no row matches --only" : "%s: there is nothing to run", path);
   const struct option_value *value = b->o->value;
   b->results = value[OPTION_RESULTS].given ? value[OPTION_RESULTS].text
                                            : default_results(b->arena, path);
@@ -132,16 +132,14 @@ static int check_targets(const struct bench *b) {
     if (target_refused(&target[i], b->arena, why))
       return fail_with(2, "%s", why);
     if (is_model(b, target[i].path))
-      return fail_with(2,
-                       "--%s %s is a model of the suite, and is not written: name another file",
+      return fail_with(2, "--%s %s would overwrite a model of the suite: name another file",
                        options_entry(target[i].option)->name, target[i].path);
   }
   if (!v[OPTION_FORCE].given && holds_no_results(b))
-    return fail_with(
-        2,
-        "--results %s is there and has no results: name another file, or add to it with "
-        "--force",
-        b->results);
+    return fail_with(2,
+                     "--results %s exists and is not a results file: name another file, or "
+                     "append to it with --force",
+                     b->results);
   return 0;
 }
 
@@ -200,7 +198,7 @@ static int show_all(const struct bench *b) {
   int tables = write_tables(b, show), chart = write_chart(b, show);
   uint32_t differ = show_differences(show), lacking = show_lacking(show);
   if (lacking > 0)
-    fprintf(stderr, "%u of %u rows lack good runs\n", lacking, b->plan->rows.n);
+    fprintf(stderr, "%u of %u rows lack successful runs\n", lacking, b->plan->rows.n);
   return tables != 0 ? tables : chart != 0 ? chart : differ > 0 || lacking > 0 ? 1 : 0;
 }
 
@@ -225,7 +223,7 @@ static int run_bench(struct bench *b) {
     if (end == WORK_STOPPED)
       return 3;
     if (end == WORK_INTERRUPTED)
-      return fail_with(3, "interrupted; the same command goes on where it ended");
+      return fail_with(3, "interrupted; run the same command again to continue");
   }
   return show_all(b);
 }

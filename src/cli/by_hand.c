@@ -58,7 +58,7 @@ static void list_before(struct sim *s) {
   const uint8_t *state = sim_state(s, s->n - 1);
   const uint32_t length = s->length[s->n - 1];
   if (ts_code(s->ts)->all_predecessors == NULL) {
-    printf("this model does not go backward%s%s\n", s->product == NULL ? ": " : "",
+    printf("cannot compute predecessors for this model%s%s\n", s->product == NULL ? ": " : "",
            s->product == NULL ? loaded_why_forward(&s->loaded) : "");
     return;
   }
@@ -69,7 +69,7 @@ static void list_before(struct sim *s) {
       before_count(&list, s->ts, state, length, BEFORE_ALL, &numbers) == BEFORE_TOLD;
   const enum before_kind kind = all ? BEFORE_ALL : BEFORE_COUNTED;
   if (!all && before_count(&list, s->ts, state, length, kind, &numbers) != BEFORE_TOLD) {
-    puts("what leads here cannot be told: too many states would have to be tried");
+    puts("cannot compute the predecessors of this state: there are too many candidates");
   } else {
     if (!numbers.listed)
       before_some(&list, s->ts, state, length, kind);
@@ -152,7 +152,7 @@ static enum hand_answer ask(struct sim *s, uint32_t *event) {
     if (strcmp(word, "u") == 0)
       puts("this is the initial state");
     else if (!show(s, word))
-      puts("this is none of them");
+      puts("that is not one of the choices");
   }
   return HAND_QUIT;
 }

@@ -28,7 +28,7 @@ static const struct seam seams[SEAMS] = {
     {OPTION_ORDER, "order", NULL},
     {OPTION_STORE, "store", NULL},
     {OPTION_REDUCE, "reduction", NULL},
-    {OPTION_FORGET, "way to forget", NULL},
+    {OPTION_FORGET, "forgetting method", NULL},
     {OPTION_CYCLES, "search for cycles", "none"},
     {OPTION_PROPERTY, "property", "assertions, invariants"}};
 

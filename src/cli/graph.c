@@ -88,16 +88,15 @@ static bool too_many(struct explore *e) {
     return loaded_fail(&e->loaded, 3,
                        "the model has more than %s states; --max-states allows more", most.at);
   if (e->has_depth || e->is_around)
-    return loaded_fail(
-        &e->loaded, 3,
-        "more than %s states are within %llu events, and a picture of them cannot "
-        "be read: try a smaller --depth; --max-states allows more",
-        most.at, (unsigned long long)e->depth);
+    return loaded_fail(&e->loaded, 3,
+                       "more than %s states are within %llu events, too many for a readable "
+                       "picture: try a smaller --depth; --max-states allows more",
+                       most.at, (unsigned long long)e->depth);
   if (e->readable_depth > 0)
     snprintf(part, sizeof part, "--depth %llu shows the first %llu, ",
              (unsigned long long)e->readable_depth, (unsigned long long)e->n_readable);
   return loaded_fail(&e->loaded, 3,
-                     "the model has more than %s states, and a picture of them cannot be read: "
+                     "the model has more than %s states, too many for a readable picture: "
                      "%s--around STATE those near a state, by its number; --max-states allows "
                      "more, and --format aut writes all of them for other tools",
                      most.at, part);

@@ -160,9 +160,9 @@ static void note_loss(struct arena *arena, struct answer *answer, int status) {
     answer->text[i] = "";
   answer->text[SENTENCE] =
       WIFSIGNALED(status)
-          ? arena_printf(arena, "the program was ended by signal %d: check this model alone",
+          ? arena_printf(arena, "the check was killed by signal %d: check this model alone",
                          WTERMSIG(status))
-          : "the program ended too early: check this model alone";
+          : "the check ended unexpectedly: check this model alone";
 }
 
 /* Messages without a place get the model's name in front. */
@@ -377,7 +377,8 @@ static int find_models(struct several *s) {
       return fail_with(2, "%s: %s", path, strerror(errno));
     else if (s->paths.n == before)
       return fail_with(
-          2, "%s: no model is in this folder: their names end as .pml, .dve or .pnml", path);
+          2, "%s: this directory has no models: expected files ending in .pml, .dve or .pnml",
+          path);
   }
   return 0;
 }
@@ -388,8 +389,9 @@ static int find_clashes(const struct options *o) {
                                       OPTION_QUERIES};
   for (uint32_t i = 0; i < sizeof alone / sizeof *alone; i++)
     if (o->value[alone[i]].given)
-      return fail_with(2, "--%s is for one model: leave it out, or check this model alone",
-                       options_entry(alone[i])->name);
+      return fail_with(
+          2, "--%s applies to a single model: leave it out, or check this model alone",
+          options_entry(alone[i])->name);
   return 0;
 }
 

@@ -43,7 +43,7 @@ static void draw_seed(struct sim *s) {
   s->seed = drawn % SIM_SEEDS;
   if (!s->is_silent)
     fprintf(s->shows || s->o->value[OPTION_SEQUENCE].given ? stdout : stderr,
-            "a random run; --seed %llu gives it again\n", (unsigned long long)s->seed);
+            "a random run; --seed %llu repeats it\n", (unsigned long long)s->seed);
 }
 
 static void prepare(struct sim *s) {

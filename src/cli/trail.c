@@ -104,18 +104,17 @@ static const char *own_option(const struct options *o) {
 static bool is_no_trail(struct show *s) {
   const char *own = own_option(s->o);
   if (s->file.format == 1)
-    return loaded_fail(
-        &s->loaded, 2,
-        "%s is no trail of %s: it belongs to another model, or to another "
-        "version of '%s'; a trail of format 1 also needs the -D, --send-full and "
-        "--end-queues options of its search",
-        s->o->operand[1], s->loaded.path, s->file.model);
+    return loaded_fail(&s->loaded, 2,
+                       "%s is not a trail of %s: it belongs to another model, or to another "
+                       "version of '%s'; a trail of format 1 also needs the -D, --send-full "
+                       "and --end-queues options of its search",
+                       s->o->operand[1], s->loaded.path, s->file.model);
   return loaded_fail(&s->loaded, 2,
-                     "%s is no trail of %s: it belongs to another model, or to another "
+                     "%s is not a trail of %s: it belongs to another model, or to another "
                      "version of '%s'%s%s%s",
                      s->o->operand[1], s->loaded.path, s->file.model,
                      own == NULL ? "" : "; or leave out --", own == NULL ? "" : own,
-                     own == NULL ? "" : ", as the file has the options of its run");
+                     own == NULL ? "" : ", since the trail records its own options");
 }
 
 /* The same where invariants are read with the model. */
@@ -274,8 +273,9 @@ static const char *objection(struct show *s) {
       s->n_events != trail->n_events)
     return arena_printf(arena, "step %u cannot be taken in this model", s->n_events + 1);
   if (!error_holds(s))
-    return "the run does not end in the error that it names";
-  return fairness_holds(s) ? NULL : "the cycle does not have the fairness that it names";
+    return "the run does not end in the error that the trail records";
+  return fairness_holds(s) ? NULL
+                           : "the cycle does not satisfy the fairness that the trail records";
 }
 
 /* Action numbers depend on the bound on processes, which format 1 does not record. */

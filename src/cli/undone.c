@@ -55,12 +55,12 @@ void undone_print_action(const struct undone *u, uint32_t action) {
   if (manner.way == UNDO_EXACT)
     puts("           undone exactly");
   else if (manner.way == UNDO_CANNOT)
-    puts("           not undone: it does more than to assign, to run a process, to end, "
-         "and to send and receive up to 256 values");
+    puts("           not undone: only assignments, run, process termination, and sends and "
+         "receives of up to 256 values can be reversed");
   else
     printf("           undone by trying %s states%s\n", number,
            manner.way == UNDO_LIMITED
-               ? "; where that is too many, what leads to a state cannot be told"
+               ? "; if that is too many, the predecessors cannot be computed"
                : "");
 }
 

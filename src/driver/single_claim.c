@@ -31,12 +31,13 @@ bool single_claim_open(struct loaded *l, const struct options *o, struct ts **pr
     if (!shape->claim[i].is_asked && !claim_names_given(o, &shape->claim[i]))
       continue;
     if (shape->claim[i].continues_file) {
-      fprintf(o->messages, "warning: %s is left out: this command runs one claim\n",
+      fprintf(o->messages, "warning: %s is ignored: this command runs only one claim\n",
               shape->claim[i].what);
       continue;
     }
     if (claim != NULL)
-      return loaded_fail(l, 2, "one claim at a time can run beside the model: leave out --%s",
+      return loaded_fail(l, 2,
+                         "only one claim at a time can run with the model: leave out --%s",
                          shape->claim[i].is_asked ? "ltl" : "claim");
     claim = &shape->claim[i];
   }

@@ -37,7 +37,7 @@ static bool check_stdout(struct options *o) {
     for (uint32_t k = 0; k < sizeof shown / sizeof shown[0]; k++)
       if (options_to_stdout(o, file[i]) && o->value[shown[k]].given)
         return options_wrong(
-            o, "--%s writes to standard output: name a file with --%s in place of -",
+            o, "--%s writes to standard output: name a file with --%s instead of -",
             options_entry(shown[k])->name, options_entry(file[i])->name);
   return true;
 }
@@ -76,8 +76,8 @@ static bool check_values(struct options *o) {
                          format->text);
   if (o->command == COMMAND_GRAPH && format->number == OPTIONS_AUT &&
       o->value[OPTION_AROUND].given)
-    return options_wrong(
-        o, "--around is for pictures: --format aut numbers states from 0 without gaps");
+    return options_wrong(o, "--around needs --format dot, because --format aut numbers states "
+                            "consecutively from 0");
   if (o->command == COMMAND_AUTOMATON && format->given && format->number == OPTIONS_AUT)
     return options_wrong(
         o, "--format aut is for cairn graph; cairn automaton writes dot, never or hoa");
@@ -97,16 +97,20 @@ static bool check_together(struct options *o) {
     enum option a, b;
     const char *why;
   } clash[] = {
-      {COMMAND_CHECK, OPTION_NO_PARENTS, OPTION_TRAIL, "without parents there is no trail"},
-      {COMMAND_SIM, OPTION_INTERACTIVE, OPTION_SEED, "nothing is random by hand"},
-      {COMMAND_SIM, OPTION_INTERACTIVE, OPTION_STEPS, "by hand the user ends the run"},
-      {COMMAND_SIM, OPTION_INTERACTIVE, OPTION_QUIET, "the user chooses from what is shown"},
-      {COMMAND_SIM, OPTION_QUIET, OPTION_SEQUENCE, "only what the model prints is shown"},
+      {COMMAND_CHECK, OPTION_NO_PARENTS, OPTION_TRAIL,
+       "a trail cannot be built without parent pointers"},
+      {COMMAND_SIM, OPTION_INTERACTIVE, OPTION_SEED,
+       "an interactive simulation makes no random choices"},
+      {COMMAND_SIM, OPTION_INTERACTIVE, OPTION_STEPS,
+       "an interactive simulation runs until you quit"},
+      {COMMAND_SIM, OPTION_INTERACTIVE, OPTION_QUIET,
+       "an interactive simulation must show the choices"},
+      {COMMAND_SIM, OPTION_QUIET, OPTION_SEQUENCE, "only the model's own output is shown"},
       {COMMAND_CHECK, OPTION_QUIET, OPTION_STATS, "only the verdict is printed"},
-      {COMMAND_TRAIL, OPTION_SEQUENCE, OPTION_FULL, "a chart has no states"},
-      {COMMAND_TRAIL, OPTION_SVG, OPTION_FULL, "a chart has no states"},
-      {COMMAND_TRAIL, OPTION_HTML, OPTION_FULL, "the page has all of the states"},
-      {COMMAND_INFO, OPTION_CODE, OPTION_JSON, "the C text is no JSON"},
+      {COMMAND_TRAIL, OPTION_SEQUENCE, OPTION_FULL, "a chart does not show states"},
+      {COMMAND_TRAIL, OPTION_SVG, OPTION_FULL, "a chart does not show states"},
+      {COMMAND_TRAIL, OPTION_HTML, OPTION_FULL, "the page always includes whole states"},
+      {COMMAND_INFO, OPTION_CODE, OPTION_JSON, "the C code is not printed as JSON"},
       {COMMAND_BENCH, OPTION_SHOW, OPTION_FRESH, "there would be nothing to show"},
       {COMMAND_BENCH, OPTION_LIST, OPTION_SHOW, "only rows are listed"},
   };

@@ -141,7 +141,7 @@ static bool take_size(struct options *o, const struct option_entry *e, const cha
     return options_wrong(o, "--%s needs a size such as 512M or 1.5G, not '%.60s'", e->name,
                          text);
   if (value->number < e->low)
-    return options_wrong(o, "--%s %.40s is too little: at least 1M is needed", e->name, text);
+    return options_wrong(o, "--%s %.40s is too small: at least 1M is needed", e->name, text);
   if (value->number > e->high)
     return options_wrong(o, "--%s %.40s is more than any machine has", e->name, text);
   return true;
@@ -159,13 +159,12 @@ static bool take_method(struct options *o, const struct option_entry *e, const c
   if (*end == ':' && end[1] >= 'a' && end[1] <= 'z')
     return true;
   if (*end == ':' && (!digits(end + 1, &value->number, &end) || (*end != '\0' && *end != ',')))
-    return options_wrong(o, "--%s %.60s: after the colon there must be a number", e->name,
-                         text);
+    return options_wrong(o, "--%s %.60s: expected a number after the colon", e->name, text);
   if (text[strcspn(text, ":,")] == ':' && (value->number == 0 || value->number > UINT32_MAX))
     return options_wrong(o, "--%s %.60s: the number is out of range", e->name, text);
   if (*end == ',' && (!size_of(end + 1, &value->size) || value->size == 0))
-    return options_wrong(o, "--%s %.60s: after the comma there must be a size such as 512M",
-                         e->name, text);
+    return options_wrong(o, "--%s %.60s: expected a size such as 512M after the comma", e->name,
+                         text);
   return true;
 }
 
@@ -262,7 +261,7 @@ static bool take_value(struct options *o, enum option option, const char *text) 
   case OPTION_SPEC:
   case OPTION_SPECS:
   case OPTION_TEXTS:
-    return *text != '\0' || options_wrong(o, "--%s needs a value that is not empty", e->name);
+    return *text != '\0' || options_wrong(o, "--%s needs a non-empty value", e->name);
   case OPTION_NUMBER:
     return take_number(o, e, text, value);
   case OPTION_SIZE:
@@ -315,7 +314,7 @@ static bool take_option(struct options *o, int argc, char **argv, int *at) {
     if (option == OPTIONS)
       return options_wrong(o, "unknown option '%.40s'", word);
     if (word[2] != '\0' && option_table[option].kind == OPTION_FLAG)
-      return options_wrong(o, "'%.40s': write short options one by one", word);
+      return options_wrong(o, "'%.40s': give each short option separately", word);
     equals = word[2] != '\0' ? word + 2 : NULL;
   }
   const struct option_entry *e = &option_table[option];

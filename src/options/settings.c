@@ -99,7 +99,7 @@ const struct options *settings_merge(const struct options *o, const char *text, 
   while (*text != '\0') {
     const struct option_given saved = next_option(&text, arena);
     if (saved.option == OPTIONS) {
-      options_wrong(merged, "this version does not know all of them");
+      options_wrong(merged, "this version does not support all of the saved options");
       return merged;
     }
     truncation |= saved.option == OPTION_WARN && saved.text != NULL &&

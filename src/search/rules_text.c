@@ -235,7 +235,7 @@ static bool write_bound(struct writer *w, const struct search_options *s, const 
 static const char *why_forward(const struct rules_case *c) {
   return c->why_forward != NULL
              ? c->why_forward
-             : "nets can, and models in DVE and Promela, but not with a claim";
+             : "they are available for nets, DVE and Promela, but not with a claim";
 }
 
 static void write_mark(struct writer *w, const struct rules_case *c, const char *mark,

@@ -73,11 +73,11 @@ def check_bench_without_a_suite(t):
     both = json.loads(t.run("bench", "m.dve", "n.pml", "--store", "tree", "-D", "N=2", "--table", "json").stdout)[0]["rows"]
     assert [row["model"] for row in both] == ["m.dve", "n.pml"] and both[0]["end"] == "verified", "DVE ignores -D"
     t.file("s.tsv", SUITE)
-    t.error("bench", "s.tsv", "--store", "full", says="--store is for models")
-    t.error("bench", "s.tsv", "m.dve", says="a suite is measured alone")
+    t.error("bench", "s.tsv", "--store", "full", says="--store applies only to models")
+    t.error("bench", "s.tsv", "m.dve", says="a suite must be the only operand")
     t.error("bench", "m.dve", "s.tsv", says="s.tsv is no model by its name")
     t.error("bench", "m.dve", "--store", "a$b", says="which a suite cannot have")
-    for words, says in [(["--store", "full,tre"], "--store: there is no 'tre'"), (["--order", "bfs", "--reduce", "nun"], "--reduce: there is no 'nun'")]:
+    for words, says in [(["--store", "full,tre"], "--store: unknown value 'tre'"), (["--order", "bfs", "--reduce", "nun"], "unknown reduction 'nun'")]:
         before = t.files()
         t.error("bench", "m.dve", *words, says=says)
         assert t.files() == before, "refused before anything is run"
@@ -95,7 +95,7 @@ def check_bench_interrupted(t):
                                                         capture_output=True, text=True).stdout.split())
         bench.send_signal(stop)
         _, err = bench.communicate(timeout=10)
-        assert bench.returncode == 3 and "goes on where it ended" in err, (bench.returncode, err)
+        assert bench.returncode == 3 and "run the same command again to continue" in err, (bench.returncode, err)
         assert runs and not any(os.path.exists("/proc/" + pid) for pid in runs), runs
         keys = [json.loads(line)["key"] for line in (t.folder / "s.jsonl").read_text().splitlines()]
         assert keys == ["round/dfs"], keys
@@ -169,7 +169,7 @@ def check_bench_mistakes_in_suites(t):
         assert not done.stdout and not (t.folder / "s.jsonl").exists()
     t.file("s.tsv", base)
     assert "did you mean 'full'?" in t.run("bench", "s.tsv", "--baseline", "ful", status=2).stderr
-    assert "no row fits" in t.run("bench", "s.tsv", "--only", "x", status=2).stderr
+    assert "no row matches" in t.run("bench", "s.tsv", "--only", "x", status=2).stderr
     assert "SUITE|MODEL is missing" in t.run("bench", status=2).stderr
     assert "cannot be read" in t.run("bench", "none.tsv", status=2).stderr
     chance = random.Random(5)

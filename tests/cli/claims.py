@@ -97,7 +97,7 @@ def check_what_a_later_claim_refuses_is_one_error(t):
     for model in ["m.pml", "two.pml"]:
         answer = json.loads(t.run("check", "--fairness", "weak", "--store", "compact:40", "--json", "-", model, status=2).stdout)
         assert answer["verdict"] == "rejected" and answer["guarantee"] is None, answer
-        assert "--store compact has no room for that" in answer["reason"], answer
+        assert "--store compact has no room for it" in answer["reason"], answer
 
 
 def check_formulas_of_the_command_line(t):
@@ -230,7 +230,7 @@ def check_places_in_formulas(t):
 
 def check_options_that_no_search_heeds(t):
     t.file("m.pml", COUNTS)
-    lossy = "notes of each state what they have no room for"
+    lossy = "keeps data with each state, and the stores that --allow-lossy permits have no room for it"
     for words, says in [(["--allow-lossy", "--cycles", "scc"], lossy), (["--allow-lossy", "--fairness", "weak"], lossy),
                         (["--no-parents"], "only has an effect with ")]:
         t.error("check", "--claim", "again", "--property", "acceptance", *words, "m.pml", says=says)
@@ -254,7 +254,7 @@ def check_por_says_where_it_leaves_nothing_out(t):
     for words in [["--claim", "small", "--reduce", "por"], ["--claim", "next", "--reduce", "auto"], ["--claim", "next"]]:
         assert warnings(*words, "m.pml") == [], words
     for name, why in [("last.pml", "it uses _last, which each step changes"), ("sync.dve", "all its processes move at once"),
-                      ("turn.pml", "its priorities say which process moves")]:
+                      ("turn.pml", "it uses process priorities")]:
         assert warnings("--reduce", "por", name) == ["warning: --reduce por has no effect in this model: " + why]
         assert warnings("--reduce", "auto", name) == []
 
@@ -706,7 +706,7 @@ def check_a_claim_is_process_0(t):
         t.check("m.pml", status=status)
     for option in ("--ltl", "--invariant"):
         for name in ("_pid", "_priority"):
-            t.error("check", "m.pml", option, name + " == 0", says="'%s' is of the process that asks" % name)
+            t.error("check", "m.pml", option, name + " == 0", says="'%s' refers to the current process" % name)
 
 
 def check_what_only_formulas_ask(t):

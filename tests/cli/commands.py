@@ -96,7 +96,7 @@ def check_a_random_run_says_its_seed(t):
     for _ in range(3):
         first = t.run("sim", "m.pml", status=1).stdout
         line, rest = first.split("\n", 1)
-        seed = re.fullmatch(r"a random run; --seed (\d+) gives it again", line).group(1)
+        seed = re.fullmatch(r"a random run; --seed (\d+) repeats it", line).group(1)
         assert t.run("sim", "--seed", seed, "m.pml", status=1).stdout == rest
         seeds.add(seed)
     assert len(seeds) > 1, seeds
@@ -135,7 +135,7 @@ def check_a_run_as_chart_and_json(t):
     done = t.run("sim", "--svg", "a.svg", "--json", "a.json", "m.pml", status=1)
     seed = json.loads((t.folder / "a.json").read_text())["seed"]
     picture = (t.folder / "a.svg").read_text()
-    assert done.stdout == "" and f"--seed {seed} gives it again" in done.stderr, done
+    assert done.stdout == "" and f"--seed {seed} repeats it" in done.stderr, done
     assert f"<title>m.pml: a run with seed {seed}: assertion: y != 3 (m.pml:3)</title>" in picture and "c: 3" in picture, picture
     assert t.run("sim", "--svg", "-", "--seed", str(seed), "m.pml", status=1).stdout == picture
     assert t.run("sim", "--chart", "m.pml", status=1).stdout.startswith("a random run; --seed ")
@@ -143,7 +143,7 @@ def check_a_run_as_chart_and_json(t):
     t.error("sim", "--svg", "a.svg", "--json", "./a.svg", "m.pml", says="--json and --svg name the same file")
     t.error("sim", "--svg", "-", "--json", "-", "m.pml", says="--json and --svg name the same file")
     t.error("sim", "--svg", "-", "--chart", "m.pml", says="--chart writes to standard output")
-    t.error("sim", "-i", "--json", "-", "m.pml", says="--interactive writes to standard output: name a file with --json in place of -")
+    t.error("sim", "-i", "--json", "-", "m.pml", says="--interactive writes to standard output: name a file with --json instead of -")
     t.error("sim", "-q", "--json", "-", "m.pml", says="--quiet writes to standard output")
     t.error("sim", "-i", "-q", "m.pml", says="no effect")
     t.run("sim", "-i", "--json", "b.json", "--chart", "m.dve", give="1\nu\n2\n1\nu\nq\n")
@@ -157,7 +157,7 @@ def check_interactive_runs(t):
     t.file("m.dve", LOCKS)
     out = t.run("sim", "-i", "m.dve", give="1\nu\n2\n1\nu\nu\nu\nx\n9\n-1\n\n" + "7" * 500 + "\nq\n").stdout
     assert out.count("x: 0 -> 1") == 2 and "deadlock" in out and out.count("back after step") == 3
-    assert "this is the initial state" in out and out.count("none of them") == 5, out
+    assert "this is the initial state" in out and out.count("not one of the choices") == 5, out
     t.run("sim", "-i", "m.dve", give="")
     t.run("sim", "-i", "m.dve", give="1")
     t.file("d.dve", DIVIDES)
@@ -190,9 +190,9 @@ def check_before_in_interactive_runs(t):
     out = t.run("sim", "-i", "m.pml", give="1\nb\n1\nb\nq\n").stdout
     assert "256 events lead here, from 256 states, reachable or not" in out, out
     assert "1 event leads here, from 1 state, without those known to be unreachable" in out, out
-    assert "this model does not go backward: models of this language only go forward" in \
+    assert "cannot compute predecessors for this model: models of this language only go forward" in \
         t.run("sim", "-i", Path(t.source).resolve() / "models/stack.c", give="b\nq\n").stdout
-    assert "this model does not go backward\n" in t.run("sim", "-i", "--ltl", "[]x<9", "m.dve", give="b\nq\n").stdout
+    assert "cannot compute predecessors for this model\n" in t.run("sim", "-i", "--ltl", "[]x<9", "m.dve", give="b\nq\n").stdout
     out = t.run("sim", "-i", Path(t.source).resolve() / "models/philosophers.pnml", give="1\nb\nq\n").stdout
     assert re.search(r"\d events? leads? here, from \d states?,", out), out
 
@@ -271,7 +271,7 @@ def check_what_goes_backward(t):
         assert info["backward"] == {"can": False, "only_without_claims": False, "why_not": why} and "undone" not in info["actions"][0], info["backward"]
         assert f"no: {why}\n" in t.run("info", "--backward", model).stdout
         for words in (["--forget", "pseudo-root"], ["--store", "comback:backward"]):
-            t.error("check", *words, model, says=f"this model cannot go backward ({why}): ")
+            t.error("check", *words, model, says=f"cannot be computed for this model ({why}): ")
     t.error("check", "--forget", "pseudo-root", "--ltl", "[]x<9", "m.dve", says="but not with a claim): ")
     info = json.loads(t.run("info", "--backward", "--json", "-", Path(t.source).resolve() / "models/philosophers.pnml").stdout)
     assert info["backward"]["can"] and {a["undone"]["how"] for a in info["actions"]} == {"exactly"}
@@ -320,7 +320,7 @@ def check_graph(t):
 def check_graph_limits(t):
     t.file("m.dve", "int x;\nprocess P { state a; init a; trans a -> a { guard x < 1500; effect x = x + 1; }; }\n"
                     "system async;\n")
-    t.error("graph", "-o", "g.dot", "m.dve", status=3, says="more than 1,000 states, and a picture of them cannot be read: --depth 99 ")
+    t.error("graph", "-o", "g.dot", "m.dve", status=3, says="more than 1,000 states, too many for a readable picture: --depth 99 ")
     assert t.files() == ["m.dve"]
     assert t.run("graph", "--depth", "99", "m.dve").stderr == ""
     done = t.run("graph", "--depth", "100", "m.dve")
@@ -368,7 +368,7 @@ def check_parts_of_a_graph(t):
     t.error("graph", "--around", "120", "m.dve", says="the model has 120 states, which are numbered from 0")
     assert "try a smaller --depth" in t.run("graph", "--around", "5", "--depth", "99", "m.dve").stderr
     t.error("graph", "--around", "5", "--depth", "99", "--max-states", "100", "m.dve", status=3, says="try a smaller --depth")
-    t.error("graph", "--around", "5", "--format", "aut", "m.dve", says="--around is for pictures")
+    t.error("graph", "--around", "5", "--format", "aut", "m.dve", says="--around needs --format dot")
 
 
 def check_labels_of_a_picture_are_short(t):

@@ -37,8 +37,8 @@ def check_what_was_read_is_never_written(t):
     t.file("s.tsv", "model\tround\tmodel.trail\nrun\tone\t-\n")
     t.file("s.jsonl", "model\tround\tmodel.trail\nrun\tone\t-\n")
     for words, says in [(["-o", "model.trail"], "model of the suite"), (["--chart", "model.trail"], "model.trail"),
-                        (["--results", "model.trail"], "model of the suite"), (["--results", "m.pml"], "has no results"),
-                        (["--fresh", "--results", "m.pml"], "has no results"), (["-o", "s.tsv"], "suite itself")]:
+                        (["--results", "model.trail"], "model of the suite"), (["--results", "m.pml"], "is not a results file"),
+                        (["--fresh", "--results", "m.pml"], "is not a results file"), (["-o", "s.tsv"], "suite itself")]:
         t.error("bench", *words, "s.tsv", says=says)
     t.error("bench", "s.jsonl", says="s.jsonl was read")
     assert (t.folder / "model.trail").read_text() == ROUND and (t.folder / "part.inc").read_text() == PART
@@ -173,7 +173,7 @@ def check_options_of_trails(t):
     assert text.startswith("cairn trail 3\nmodel ") and "\noption define=N=3\n" in text, text
     t.run("trail", "m.pml", "m.trail")
     t.run("trail", "-D", "N=3", "m.pml", "m.trail")
-    t.error("trail", "-D", "N=4", "m.pml", "m.trail", says="no trail of m.pml")
+    t.error("trail", "-D", "N=4", "m.pml", "m.trail", says="not a trail of m.pml")
     t.file("m.trail", text.replace("option define=N=3", "option output=x"))
     t.error("trail", "m.pml", "m.trail", says="no option 'output=x' for a model")
     t.file("m.trail", text.replace("option define=N=3", "option send-full=fog"))
@@ -197,7 +197,7 @@ def check_trails_of_merged_statements(t):
     assert [line[21:] for line in steps] == ["c = 1", "c = c + 1", "assert(c == 3)"] and "P[0]:c: 0 -> 2" in shown, shown
     assert all(line in done.stdout for line in steps), done.stdout
     t.file("m.trail", text.replace("merge\n", ""))
-    t.error("trail", "m.pml", "m.trail", says="does not end in the error that it names")
+    t.error("trail", "m.pml", "m.trail", says="does not end in the error that the trail records")
     t.file("m.trail", text.replace("merge\n", "merge 1\n"))
     t.error("trail", "m.pml", "m.trail", says="expected the end of the line")
 
@@ -256,7 +256,7 @@ def check_included_texts_belong_to_the_model(t):
     t.run("check", "m.pml", status=1)
     t.run("trail", "m.pml", "m.trail")
     t.file("part.inc", "byte x = 2;\n")
-    t.error("trail", "m.pml", "m.trail", says="no trail of m.pml")
+    t.error("trail", "m.pml", "m.trail", says="not a trail of m.pml")
 
 
 def check_trails_of_every_method_replay(t):

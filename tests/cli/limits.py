@@ -76,7 +76,7 @@ def check_memory_limit(t):
     assert answer["verdict"] == "inconclusive" and answer["guarantee"] == "partial" and "memory" in answer["limit"], answer
     for size in ["1M", "2M", "3M", "5M", "7M", "9M", "12M"]:
         done = t.run("check", "--memory", size, "m.dve", status=None)
-        small = "is too little: the program itself takes" in done.stderr
+        small = "is too small: the program itself needs" in done.stderr
         assert done.returncode == 3 and "verified" not in done.stdout, done
         assert not small or (done.stderr.startswith("warning: ") and "raised to" in done.stderr), done
         assert small or size not in ("1M", "2M"), done

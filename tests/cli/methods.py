@@ -71,10 +71,10 @@ def check_orders(t):
         assert answer["order"] == order and answer["states"]["peak_tree"] > 0
         found = t.check("--order", order, "--store", store, "--invariant", "x != 3", "m.dve", status=1)
         assert found["error"]["length"] == 3, order
-    for order, phrase in [("none", "there is no 'none', but bfs, dfs, bbfs, alt, best, best:pseudo-root, random"), ("bbfs", "bbfs:W"),
-                          ("bbfs:0", "must not be 0"), ("bbfs:1,2", "more than bbfs takes"), ("alt:1", "alt:B,D"),
-                          ("alt:0,0", "must not be 0"), ("dfs:1", "more than dfs takes"), ("best", "best:EXPR"),
-                          ("best:", "best:EXPR"), ("random:1", "more than random takes")]:
+    for order, phrase in [("none", "unknown value 'none'; choose from bfs, dfs, bbfs, alt, best, best:pseudo-root, random"), ("bbfs", "bbfs:W"),
+                          ("bbfs:0", "at least one number greater than 0"), ("bbfs:1,2", "too many parameters for bbfs"), ("alt:1", "alt:B,D"),
+                          ("alt:0,0", "at least one number greater than 0"), ("dfs:1", "too many parameters for dfs"), ("best", "best:EXPR"),
+                          ("best:", "best:EXPR"), ("random:1", "too many parameters for random")]:
         t.error("check", "--order", order, "m.dve", says=phrase)
     t.error("check", "--order", "best:y", "m.dve", says="y")
 
@@ -186,11 +186,11 @@ def check_por_with_too_many_steps_for_rows(t):
 def check_forgetting_refused(t):
     t.file("m.dve", ROUND)
     for words, phrase in [
-            (["--forget", "fog"], "there is no 'fog', but none, cache, in-degree, pseudo-root, sweep-line"),
+            (["--forget", "fog"], "unknown value 'fog'; choose from none, cache, in-degree, pseudo-root, sweep-line"),
             (["--forget", "cache:fog"], "a strategy is a list"),
             (["--forget", "cache:near+far"], "only one of"), (["--forget", "cache:near+entry+in-degree"], "do not fit together"),
-            (["--forget", "pseudo-root", "--ltl", "[] x < 9"], "cannot go backward"), (["--forget", "pseudo-root:3"], "takes no strategy"),
-            (["--forget", "pseudo-root:pilots"], "can only be pilot"), (["--forget", "pseudo-root:pilot=0"], "a number of states"),
+            (["--forget", "pseudo-root", "--ltl", "[] x < 9"], "cannot be computed for this model"), (["--forget", "pseudo-root:3"], "takes no strategy"),
+            (["--forget", "pseudo-root:pilots"], "only pilot or pilot=N may follow"), (["--forget", "pseudo-root:pilot=0"], "a number of states"),
             (["--forget", "pseudo-root,size=x"], "number of states"), (["--forget", "pseudo-root,5"], "size=N"),
             (["--forget", "in-degree:4"], "a number from 8 to 36"), (["--forget", "in-degree:age"], "a number from 8 to 36"),
             (["--forget", "in-degree,size=5"], "takes no size"), (["--forget", "in-degree:12+"], "a number from 8 to 36"),
@@ -199,36 +199,36 @@ def check_forgetting_refused(t):
             (["--forget", "cache", "--store", "compact"], "needs an exact store"),
             (["--forget", "cache", "--store", "bitstate"], "needs an exact store"),
             (["--forget", "cache", "--store", "bitline"], "needs an exact store"),
-            (["--forget", "cache", "--store", "collapse"], "cannot take states out again"),
-            (["--forget", "cache", "--store", "automaton"], "cannot take states out again"),
-            (["--forget", "sweep-line", "--progress", "x", "--store", "collapse"], "cannot take states out again"),
-            (["--order", "dfs", "--reduce", "tnf,sleep:1"], "only one at a time"),
-            (["--reduce", "por,edge-lean,tnf"], "edge-lean and tnf: only one at a time"), (["--reduce", "por,por:always"], "only one at a time"),
-            (["--reduce", "auto,por"], "auto takes por itself"), (["--reduce", "por,auto"], "auto takes por itself"),
+            (["--forget", "cache", "--store", "collapse"], "needs a store that can delete states"),
+            (["--forget", "cache", "--store", "automaton"], "needs a store that can delete states"),
+            (["--forget", "sweep-line", "--progress", "x", "--store", "collapse"], "needs a store that can delete states"),
+            (["--order", "dfs", "--reduce", "tnf,sleep:1"], "cannot be combined: choose one"),
+            (["--reduce", "por,edge-lean,tnf"], "edge-lean and tnf cannot be combined: choose one"), (["--reduce", "por,por:always"], "cannot be combined: choose one"),
+            (["--reduce", "auto,por"], "auto already includes por"), (["--reduce", "por,auto"], "auto already includes por"),
             (["--reduce", "auto,edge-lean"], "use --reduce por,edge-lean"), (["--reduce", "edge-lean,auto"], "use --reduce por,edge-lean"),
-            (["--reduce", "por,tnf", "--order", "dfs"], "counts on all events of the states on the path, and por leaves"),
-            (["--reduce", "sleep:2,por", "--order", "dfs"], "counts on all events of the states on the path, and por leaves"),
-            (["--reduce", "por,sleep:1"], "goes by the stack of a depth-first search"),
+            (["--reduce", "por,tnf", "--order", "dfs"], "needs every transition of the states on the search path, and por skips"),
+            (["--reduce", "sleep:2,por", "--order", "dfs"], "needs every transition of the states on the search path, and por skips"),
+            (["--reduce", "por,sleep:1"], "needs the stack of a depth-first search"),
             (["--reduce", "por,sleep:1", "--order", "dfs", "--forget", "in-degree"], "leave out --forget, or use"),
             (["--reduce", "por,edge-lean:force"], "--reduce edge-lean never loses a state"),
-            (["--reduce", "sleep:1,por:force", "--order", "dfs"], "there can only be :always, :alone, :chosen or :stubborn after por"),
-            (["--reduce", "por:x"], ":stubborn after por: use one of these"),
-            (["--ltl", "[] <> x < 3", "--reduce", "por,edge-lean"], "leaves out events, and a cycle may need one"),
+            (["--reduce", "sleep:1,por:force", "--order", "dfs"], "expected :always, :alone, :chosen or :stubborn after por"),
+            (["--reduce", "por:x"], "por:x: expected :always, :alone, :chosen or :stubborn after por"),
+            (["--ltl", "[] <> x < 3", "--reduce", "por,edge-lean"], "skips transitions, so it could miss a cycle"),
             (["--forget", "cache", "--allow-lossy"], "without --forget"),
             (["--forget", "sweep-line", "--progress", "x", "--allow-lossy"], "without --forget"),
             (["--forget", "sweep-line", "--progress", "x", "--store", "compact"], "needs an exact store"),
-            (["--forget", "sweep-line"], "how far a state is"),
+            (["--forget", "sweep-line"], "needs a progress measure"),
             (["--forget", "cache", "--progress", "x"], "--progress only has an effect"), (["--progress", "x"], "--progress only has an effect"),
             (["--forget", "sweep-line", "--progress", "auto:6"], "level from 0 to 5"),
             (["--forget", "sweep-line", "--progress", "x * 100000000, x * 100000000, x * 100000000"], "more than 64 bits"),
             (["--reduce", "tnf", "--order", "dfs", "--forget", "cache"], "leave out --forget, or use --reduce edge-lean"),
-            (["--reduce", "tnf"], "goes by the stack of a depth-first search"),
-            (["--reduce", "sleep:2", "--order", "bbfs:2"], "goes by the stack of a depth-first search"),
+            (["--reduce", "tnf"], "needs the stack of a depth-first search"),
+            (["--reduce", "sleep:2", "--order", "bbfs:2"], "needs the stack of a depth-first search"),
             (["--reduce", "sleep:2", "--order", "dfs", "--forget", "cache"], "leave out --forget, or use"),
             (["--reduce", "sleep:1", "--order", "dfs", "--forget", "sweep-line", "--progress", "x"], "leave out --forget, or use"),
-            (["--reduce", "sleep", "--order", "dfs"], "sleep:N, with N from 1 to 2"), (["--reduce", "tnf,edge-lean"], "only one at a time"),
+            (["--reduce", "sleep", "--order", "dfs"], "sleep:N, with N from 1 to 2"), (["--reduce", "tnf,edge-lean"], "cannot be combined: choose one"),
             (["--action-order", "reverse", "--order", "dfs"], "only has an effect with --reduce"),
-            (["--action-order", "reverse", "--reduce", "tnf"], "goes by the stack of a depth-first search"),
+            (["--action-order", "reverse", "--reduce", "tnf"], "needs the stack of a depth-first search"),
             (["--action-order", "fog", "--reduce", "edge-lean", "--order", "dfs"], "model, reverse or random:SEED"),
             (["--action-order", "random:x", "--reduce", "edge-lean", "--order", "dfs"], "model, reverse or random:SEED"),
             (["--reduce", "chain"], "only has an effect with --forget")]:
@@ -246,18 +246,18 @@ def check_stores_refused(t):
     for store, phrase in [("compact:15", "compact: bits kept per state must be from 16 to 64"),
                           ("bitline:65", "bitline: bits set per state must be from 1 to 64"),
                           ("auto:3", "auto takes no number"), ("tree,1M", "tree grows"),
-                          ("autos", "there is no 'autos', but auto, full"), ("bitstate,1T", "larger than the memory")]:
+                          ("autos", "unknown value 'autos'; choose from auto, full"), ("bitstate,1T", "larger than the memory")]:
         t.error("check", "--store", store, "bad.dve", says=phrase)
-    t.error("check", "--runs", "2", "bad.dve", says="misses none")
+    t.error("check", "--runs", "2", "bad.dve", says="--store auto is exact")
 
 
 def check_words_of_a_store_that_rebuilds(t):
     t.file("m.dve", ROUND)
-    some = "there must be some of cache=N, anchors=N, shorten, numbers, forward, backward, actions and hash=N"
+    some = "expected one or more of cache=N, anchors=N, shorten, numbers, forward, backward, actions and hash=N"
     for words, says in (("", "ends in a colon: leave it out"), ("cache", some), ("cache=", some), ("cache=x", some),
                         ("anchors=-1", some), ("hash=0", some), ("hash=65", some), ("shorten+", some), ("shorten=1", some),
-                        ("all", some), ("cache=5+cache=6", "cache is there twice"), ("numbers+numbers", "numbers is there twice"),
-                        ("forward+backward", "undone, or fired forward"), ("backward+actions", "undone, or fired as actions"),
+                        ("all", some), ("cache=5+cache=6", "cache is given twice"), ("numbers+numbers", "numbers is given twice"),
+                        ("forward+backward", "backward cannot be combined with forward"), ("backward+actions", "backward cannot be combined with actions"),
                         ("5", "takes no number")):
         t.error("check", "--store", "comback:" + words, "m.dve", says=says)
     t.run("check", "--store", "comback:cache=5+anchors=0+shorten+numbers+backward+hash=9", "m.dve")

@@ -319,7 +319,7 @@ def check_names_and_places_in_trails(t):
     assert "at<s0>|..|at<s3> = at<s2>" in shown, shown
     assert "fails" in shown and "at<s0>" in shown, shown
     t.file("other.pnml", COUNTER)
-    t.error("trail", "other.pnml", "m.trail", says="is no trail of")
+    t.error("trail", "other.pnml", "m.trail", says="is not a trail of")
     info = t.run("info", "m.pnml").stdout
     assert "at<s0>|..|at<s3>" in info and "net         4 places, 7 transitions" in info, info
     assert json.loads(t.run("info", "m.pnml", "--json", "-").stdout)["language"] == "pnml"
@@ -402,19 +402,19 @@ def check_pages_and_references(t):
 
 def check_nets_that_are_refused(t):
     wrong = {
-        "": "no XML",
-        "<pnml>": "no XML",
-        "<a/>": "this is no PNML",
-        '<pnml xmlns="urn:else"><net id="n" type="ptnet"/></pnml>': "this is no PNML",
+        "": "not well-formed XML",
+        "<pnml>": "not well-formed XML",
+        "<a/>": "this is not PNML",
+        '<pnml xmlns="urn:else"><net id="n" type="ptnet"/></pnml>': "this is not PNML",
         "<pnml/>": "there is no net in it",
         net("", kind="http://www.pnml.org/version-2009/grammar/timednet"): "not supported",
         net("<inhibitor/>"): "'inhibitor' is not supported",
         net(place("p") + place("p")): "is taken by another node",
         net("<place/>"): "has no id",
-        net(place("p", "x")): "'x' is no number of tokens",
-        net(place("p", "-1")): "'-1' is no number of tokens",
-        net(place("p", 1 << 40)): "no number of tokens",
-        net(place("p") + transition("t") + arc("p", "t", -3)): "'-3' is no number of tokens",
+        net(place("p", "x")): "'x' is not a number of tokens",
+        net(place("p", "-1")): "'-1' is not a number of tokens",
+        net(place("p", 1 << 40)): "not a number of tokens",
+        net(place("p") + transition("t") + arc("p", "t", -3)): "'-3' is not a number of tokens",
         net(place("p") + arc("p", "x")): "there is no place or transition 'x'",
         net(place("p") + place("q") + arc("p", "q")): "from a place to another one",
         net(place("p") + transition("t") + '<arc id="a" source="p" target="t" type="inhibitor"/>'): "'inhibitor' are not supported",
@@ -429,7 +429,7 @@ def check_nets_that_are_refused(t):
         net(place("p") + transition("t") + arc("p", "t", term=var("x"))): "there is no variable 'x'",
         net(place("p", marking=var("x")), enum("S", ["a"]) + variable("x", "S")): "only transitions and their arcs",
         net(place("p", sort=use("S")) + transition("t") + arc("p", "t"), enum("S", ["a"])): "has no hlinscription",
-        net(place("p", sort=use("S"), marking="<dotconstant/>"), enum("S", ["a"])): "another sort",
+        net(place("p", sort=use("S"), marking="<dotconstant/>"), enum("S", ["a"])): "the wrong sort",
         net('<place id="p"><type><text>S</text></type></place>'): "no structure",
     }
     for text, says in wrong.items():
@@ -454,9 +454,9 @@ def check_hostile_xml(t):
     t.file("m.pnml", "<a>" * 100000)
     t.error("check", "m.pnml", says="nested more than 200 deep")
     t.file("m.pnml", COUNTER[:len(COUNTER) // 2])
-    t.error("check", "m.pnml", says="no XML")
+    t.error("check", "m.pnml", says="not well-formed XML")
     t.file("m.pnml", "<!DOCTYPE pnml [<!ENa;>]><pnml/>")
-    assert "internal error" not in t.error("check", "m.pnml", says="no XML").stderr
+    assert "internal error" not in t.error("check", "m.pnml", says="not well-formed XML").stderr
 
 
 def check_large_files_take_linear_time(t):
@@ -587,7 +587,7 @@ def check_formulas(t):
         [f"FORMULA {n} {v} TECHNIQUES EXPLICIT" for n, v in zip("klmn", "FALSE TRUE TRUE FALSE".split())], lines
     answer = json.loads(t.run("check", "m.pnml", "--queries", "f.xml", "--json", "-", status=3).stdout)
     assert answer["queries"][4] == {"id": "e", "answer": "1", "reason": None}
-    assert answer["queries"][9]["reason"] == "formulas of CTL are not answered"
+    assert answer["queries"][9]["reason"] == "CTL formulas are not supported"
     t.error("check", "m.pnml", "--queries", "f.xml", "--json", "f.xml", "--force", says="was read, and is not written")
     # What one marking decides needs no more of them.
     t.file("f.xml", QUERY % (formula("b", some % f"<negation>{fires}</negation>") + formula("c", always % fires)))
@@ -639,21 +639,21 @@ def check_formulas_about_runs(t):
     t.file("a.hoa", t.run("automaton", "--negate", "--format", "hoa", "[] <> p == 1").stdout)
     assert t.check("end.pnml", "--claim", "a.hoa", status=1)["error"]["message"] == "automaton a.hoa accepts a run"
     t.error("check", "end.pnml", "--ltl", "<> r == 1", says="there is no place 'r'")
-    t.error("check", "end.pnml", "--ltl", "<> p == 1", "--queries", "OneSafe", says="--queries is answered by itself")
+    t.error("check", "end.pnml", "--ltl", "<> p == 1", "--queries", "OneSafe", says="--queries cannot be combined with --ltl or --claim")
     t.error("check", "end.pnml", "--claim", "none.hoa", says="none.hoa: No such file")
 
 
 def check_formulas_that_are_refused(t):
     t.file("m.pnml", RING)
     some = "<exists-path><finally>%s</finally></exists-path>"
-    wrong = {"<a/>": "no file of formulas", "<property-set>": "no XML", QUERY % "": "no formula in it",
-             QUERY % "<property/>": "needs an id and a formula", QUERY % formula("a", "<deadlock/>"): "is no formula of the contest",
-             QUERY % formula("a", some % "<maybe/>"): "'maybe' is not known",
+    wrong = {"<a/>": "not a formula file", "<property-set>": "not well-formed XML", QUERY % "": "no formula in it",
+             QUERY % "<property/>": "needs an id and a formula", QUERY % formula("a", "<deadlock/>"): "is not a formula of the Model Checking Contest",
+             QUERY % formula("a", some % "<maybe/>"): "'maybe' is not supported",
              QUERY % formula("a", some % "<is-fireable><transition>up</transition></is-fireable>"): "no transition 'up'",
              QUERY % formula("a", "<place-bound><place>up</place></place-bound>"): "no place 'up'",
              QUERY % formula("a", some % "<negation/>"): "wrong number of operands",
-             QUERY % formula("a", some % "<integer-constant>x</integer-constant>"): "is no integer",
-             '<property-set xmlns="urn:else"/>': "no file of formulas: the outermost element is 'property-set' of 'urn:else'",
+             QUERY % formula("a", some % "<integer-constant>x</integer-constant>"): "is not an integer",
+             '<property-set xmlns="urn:else"/>': "not a formula file: the outermost element is 'property-set' of 'urn:else'",
              # What is left over is no part of a formula, and not passed over.
              QUERY % formula("a", 2 * (some % "<deadlock/>")): "needs an id and a formula",
              QUERY % formula("a", some % "<deadlock/><true/>"): "'finally' has a wrong number of operands",

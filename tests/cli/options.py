@@ -29,10 +29,10 @@ def check_help_of_methods_names_each_with_what_it_is(t):
     assert "|help" in t.run("--man").stdout
     assert "auto (default)" in t.run("check", "no-such-model", "--store=help").stdout
     t.file("m.dve", LOCKS)
-    for word, says in [("edge-lean:2", "there is nothing to be said after edge-lean"), ("tnf:2", "there can only be :force")]:
+    for word, says in [("edge-lean:2", "no argument is allowed after edge-lean"), ("tnf:2", "only :force is allowed")]:
         assert says in t.run("check", "m.dve", "--reduce", word, status=2).stderr
     said = t.run("check", "m.dve", "--reduce", "helpless", status=2).stderr
-    assert "there is no 'helpless'" in said and "--reduce help" in said, said
+    assert "unknown reduction 'helpless'" in said and "--reduce help" in said, said
 
 
 def check_the_long_help_has_all_options_and_the_names_that_they_take(t):
@@ -118,8 +118,8 @@ def check_mistakes(t):
             (["check", "--time", "1", "--time", "2", "m.dve"], "given twice"),
             (["check", "--time", "0", "m.dve"], "above 0"), (["check", "--time", "nan", "m.dve"], "seconds"),
             (["check", "--time", "1e9", "m.dve"], "seconds"),
-            (["check", "--memory", "0", "m.dve"], "too little"), (["check", "--memory", "9999T", "m.dve"], "more than"),
-            (["check", "--memory", "1K", "m.dve"], "too little"),
+            (["check", "--memory", "0", "m.dve"], "too small"), (["check", "--memory", "9999T", "m.dve"], "more than"),
+            (["check", "--memory", "1K", "m.dve"], "too small"),
             (["check", "--store", "tree", "--allow-lossy", "m.dve"], "--store auto"),
             (["check", "--order", "bbfs:8", "--allow-lossy", "m.dve"], "--order bfs or dfs"), (["check", "--memory", "999T", "m.dve"], "this machine has"),
             (["check", "--memory", "99999999999999999999", "m.dve"], "needs a size"),

@@ -60,7 +60,7 @@ def check_folders(t):
     assert list(rows(done.stdout)) == ["all/a.pml", "all/b.dve", "all/inner/c.dve"], done.stdout
     assert list(rows(t.run("check", "all/", "round.dve", status=1).stdout))[0] == "all/a.pml"
     (t.folder / "none").mkdir()
-    t.error("check", "none", says="none: no model is in this folder")
+    t.error("check", "none", says="none: this directory has no models")
     (t.folder / "all" / "loop").symlink_to(".")
     assert len(rows(t.run("check", "all", status=1).stdout)) == 3
 
@@ -68,7 +68,7 @@ def check_folders(t):
 def check_what_is_for_one_model(t):
     files(t)
     for option in ("--trail", "--checkpoint", "--resume", "--queries"):
-        t.error("check", "round.dve", "wrong.pml", option, "file", says=f"{option} is for one model")
+        t.error("check", "round.dve", "wrong.pml", option, "file", says=f"{option} applies to a single model")
     t.error("check", "round.dve", "-", says="standard input cannot be one of several models")
     t.error("check", "round.dve", "wrong.pml", "--json", "wrong.pml", says="--json names the model itself")
     t.error("check", "all", "--json", "all/a.pml", says="--json names the model all/a.pml itself")

@@ -169,7 +169,7 @@ def check_the_printed_command_works_as_printed(t):
                          (["--invariant", "x != 3", "-DN=3", "--send-full=lose"], "a b/it's m.pml"), ([], "c.c"),
                          (["--property", "deadlock", "--token-bits", "16"], "two tokens.pnml")]:
         done = t.run("check", *words, model, status=None)
-        if model.endswith("pnml") and "no XML" in done.stderr:
+        if model.endswith("pnml") and "not well-formed XML" in done.stderr:
             continue
         assert done.returncode == 1, (words, done.stdout, done.stderr)
         again = subprocess.run(["sh", "-c", printed(done.stdout)], cwd=t.folder, env=t.environment, capture_output=True,
@@ -196,13 +196,13 @@ def check_a_trail_has_its_own_options(t):
     names = trail_of(t, OPTIONAL, "m.pml", "-DN=3")
     said = t.run("trail", *names).stdout.splitlines()[0]
     assert said.startswith("violated: "), said
-    t.error("trail", "--ltl", "[] (x < 9)", *names, says="or leave out --ltl, as the file has the options of its run")
+    t.error("trail", "--ltl", "[] (x < 9)", *names, says="or leave out --ltl, since the trail records its own options")
     t.error("trail", "--chart", "--full", *names, says="--full has no effect with --chart")
     t.error("trail", "--html", "a.html", "--full", *names, says="--full has no effect with --html")
     t.error("check", "-q", "-v", "m.pml", says="--stats has no effect with --quiet")
     for command in ["check", "sim", "graph"]:
         t.error(command, "--claim", "smal", "m.pml", says="the model has no claim 'smal': it has small")
-        t.error(command, "--claim", "small", "c.pml" if t.file("c.pml", "init { skip }\n") else "", says="nor any other: --ltl asks")
+        t.error(command, "--claim", "small", "c.pml" if t.file("c.pml", "init { skip }\n") else "", says="nor any other: use --ltl")
 
 
 def check_trails_of_other_models_are_kept(t):
@@ -387,7 +387,7 @@ def check_pages_of_all_languages(t):
     for words, said, mark in [(["f.dve"], "index of 'a'", ".fault"), (["peterson.dve", "--ltl", "<> P.critical"], "does not hold", ".fault"),
                               (["philosophers.pnml", "--property", "deadlock"], "deadlock", "#stuck tr"), (["stack.c"], "popped", "code")]:
         done = t.run("check", "-q", *words, status=None)
-        if "no XML" in done.stderr:
+        if "not well-formed XML" in done.stderr:
             continue
         trail = Path(words[0]).stem + ".trail"
         t.run("trail", "--html", "p.html", "--force", words[0], trail)

@@ -65,7 +65,7 @@ def check_examples(t):
     shown = run(t, environment, verdict, Path(t.source) / "models/mutex-wrong.dve", status=1).stdout
     assert "after 4 steps" in shown and "\n4: B: " in shown and "A=critical B=critical" in shown, shown
     refused = run(t, environment, verdict, Path(t.source) / "models/peterson.dve", "store=tre", status=2).stderr
-    assert "there is no 'tre'" in refused, refused
+    assert "unknown value 'tre'" in refused, refused
     assert run(t, environment, verdict, Path(t.source) / "models/peterson.dve", "store=tree", "keep-going").stdout.endswith("\n20 states\n")
     functions = build(t, prefix, environment, Path(t.source) / "examples/functions.c", "functions")
     shown = run(t, environment, functions).stdout

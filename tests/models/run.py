@@ -204,7 +204,7 @@ def all_ways(cairn):
     refused = refused_pairs(cairn)
     for order, store, reduce, forget in itertools.product(ORDERS, STORES, REDUCE, FORGET):
         values = {("order", order.split(":")[0]), ("store", store.split()[0].split(":")[0]),
-                  ("way to forget", (forget or "none").split()[0].split(":")[0])}
+                  ("forgetting method", (forget or "none").split()[0].split(":")[0])}
         values |= {("reduction", r) for r in (reduce or "none").split()[0].split(",")}
         moves = "--move-after" not in store or (order in ("bfs", "dfs") and not forget)
         if moves and not any((a, b) in refused for a in values for b in values):

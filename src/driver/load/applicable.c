@@ -49,17 +49,16 @@ static void heed_embedded(struct loaded *l) {
             "warning: --reduce merge, --reduce dead and their checks have no effect in "
             "models with embedded C\n");
   if (l->names_choosing)
-    fputs(
-        "warning: --reduce por has no effect in models with embedded C: what C text reads and "
-        "writes is not known\n",
-        l->o->messages);
+    fputs("warning: --reduce por has no effect in models with embedded C: Cairn cannot tell "
+          "which variables the C code reads and writes\n",
+          l->o->messages);
   l->reductions = l->checked = 0;
 }
 
 /* Why ir_control() finds nothing that may be left out, or NULL. */
 static const char *why_uncontrolled(const struct ir_model *m) {
   return m->synchronous     ? "all its processes move at once"
-         : m->uses_priority ? "its priorities say which process moves"
+         : m->uses_priority ? "it uses process priorities"
          : m->uses_last     ? "it uses _last, which each step changes"
                             : NULL;
 }
@@ -79,8 +78,8 @@ static const char *why_unsaved(const struct loaded *l) {
   const bool saves = l->o->value[OPTION_CHECKPOINT].given || l->o->value[OPTION_RESUME].given;
   for (uint32_t k = 0; saves && c != NULL && k < c->kept.n; k++)
     if (c->kept.at[k].is_unmatched)
-      return "models with \"UnMatched\" memory cannot be searched with --checkpoint "
-             "and --resume: what they keep beside each state is in no file";
+      return "models with \"UnMatched\" memory cannot be searched with --checkpoint and "
+             "--resume: a checkpoint does not save that memory";
   return NULL;
 }
 

@@ -48,7 +48,7 @@ const char *claim_names_unknown(struct arena *arena, const struct ts_shape *shap
     const char *names = known_names(arena, shape);
     return arena_printf(
         arena, "the model has no claim '%.200s'%s%.600s", text,
-        *names == '\0' ? ", nor any other: --ltl asks about a formula" : ": it has ", names);
+        *names == '\0' ? ", nor any other: use --ltl to check a formula" : ": it has ", names);
   }
   return NULL;
 }

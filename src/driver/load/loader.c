@@ -98,8 +98,7 @@ static struct budget *open_budget(const struct options *o) {
   const unsigned long long mib = ((own + LOADED_RAISED) >> 20) + 1;
   budget_close(budget);
   fprintf(o->messages,
-          "warning: --memory %s is too little: the program itself takes %s; raised to "
-          "%lluM\n",
+          "warning: --memory %s is too small: the program itself needs %s; raised to %lluM\n",
           number_bytes(limit).at, number_bytes(own).at, mib);
   return budget_open(mib << 20);
 }
@@ -181,9 +180,8 @@ static bool read_source(struct loaded *l) {
   for (uint32_t i = 0; languages[i] != NULL; i++)
     snprintf(known + strlen(known), sizeof known - strlen(known), "%s%s", i > 0 ? ", " : "",
              languages[i]->extensions);
-  return loaded_fail(l, 2,
-                     "%s: the ending of the name is of no input language; known endings: %s",
-                     l->path, known);
+  return loaded_fail(l, 2, "%s: unknown file extension; the known extensions are: %s", l->path,
+                     known);
 }
 
 /* Of a language that makes its models run itself. */
@@ -315,7 +313,7 @@ bool loaded_copy(struct loaded *l, const struct loaded *original, bool ignores_d
   phase_end();
   arena_guard(l->arena, NULL);
   l->parse_seconds = clock_now() - begin;
-  return fine || loaded_fail(l, 3, "%s: a file that it includes is gone", l->path);
+  return fine || loaded_fail(l, 3, "%s: a file that it includes no longer exists", l->path);
 }
 
 void loaded_close_copy(struct loaded *l) {

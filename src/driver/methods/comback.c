@@ -84,18 +84,18 @@ const char *rebuilding_read(struct arena *arena, const char *text,
   if (*at == '\0' || at[1] < 'a' || at[1] > 'z')
     return NULL;
   if (!(store->kind->has & STORE_REBUILDS))
-    return arena_printf(arena, "--store %.60s: after the colon there must be a number", text);
+    return arena_printf(arena, "--store %.60s: expected a number after the colon", text);
   for (at++;; at++) {
     size_t n = strcspn(at, "+");
     const int word = read_word(at, n, store);
     if (word == WORDS)
       return arena_printf(
           arena,
-          "--store %.80s: after the colon there must be some of cache=N, "
-          "anchors=N, shorten, numbers, forward, backward, actions and hash=N, joined by +",
+          "--store %.80s: expected one or more of cache=N, anchors=N, shorten, numbers, "
+          "forward, backward, actions and hash=N after the colon, joined by +",
           text);
     if (seen >> word & 1)
-      return arena_printf(arena, "--store %.60s: %s is there twice: leave one out", text,
+      return arena_printf(arena, "--store %.60s: %s is given twice: leave one out", text,
                           words[word].name);
     seen |= 1u << word;
     at += n;
@@ -105,7 +105,7 @@ const char *rebuilding_read(struct arena *arena, const char *text,
   const uint32_t variants = store->rebuild.variants;
   if ((variants & STORE_BACKWARD) && (variants & (STORE_FORWARD | STORE_ACTIONS)))
     return arena_printf(
-        arena, "--store %.80s: events are undone, or fired %s: leave out one of the two", text,
-        variants & STORE_FORWARD ? "forward" : "as actions");
+        arena, "--store %.80s: backward cannot be combined with %s: leave out one of them",
+        text, variants & STORE_FORWARD ? "forward" : "actions");
   return NULL;
 }

@@ -34,8 +34,8 @@ static const char *no_such(struct loaded *l, enum option option, const char *tex
   char names[300];
   seams_names(option, names, sizeof names);
   const char *name = options_entry(option)->name;
-  return arena_printf(l->arena, "--%s: there is no '%.40s', but %s; see --%s help", name, text,
-                      names, name);
+  return arena_printf(l->arena, "--%s: unknown value '%.40s'; choose from %s; see --%s help",
+                      name, text, names, name);
 }
 
 static const char *read_store(struct loaded *l, const struct options *o,
@@ -83,14 +83,15 @@ static const char *read_order(struct methods *m, struct loaded *l, const char *t
   }
   for (uint32_t i = 0; i < kind->n_parameters; i++, rest += *rest == ',')
     if (!number(&rest, ",", &search->order.parameter[i]))
-      return arena_printf(l->arena, "--order %.60s: write %s:%s, numbers in place of capitals",
+      return arena_printf(l->arena,
+                          "--order %.60s: write %s:%s, with numbers for the capital letters",
                           text, kind->name, kind->argument);
   /* There are not as many levels or states; and sums must not overflow. */
   for (uint32_t i = 0; i < kind->n_parameters; i++)
     if (search->order.parameter[i] > UINT32_MAX)
       search->order.parameter[i] = UINT32_MAX;
   if (*rest != '\0')
-    return arena_printf(l->arena, "--order %.60s: that is more than %s takes", text,
+    return arena_printf(l->arena, "--order %.60s: too many parameters for %s", text,
                         kind->name);
   return NULL;
 }
@@ -106,7 +107,7 @@ static const char *read_size(const char *rest, struct search_options *search) {
   if (*rest == '\0')
     return NULL;
   if (strncmp(rest, ",size=", 6) != 0)
-    return "--forget: after the comma there must be size=N, in states";
+    return "--forget: expected size=N after the comma, where N is a number of states";
   rest += strlen(",size=");
   if (!number(&rest, "", &search->forget.cache_size) || search->forget.cache_size == 0)
     return "--forget: size=N needs a number of states";
@@ -133,8 +134,8 @@ static const char *read_forget_once(struct methods *m, struct loaded *l, const c
   uint64_t n = 0;
   if (*rest == ':' && (kind->traits & FORGET_BACKWARD) && !read_pilot(&m->pilot, &rest))
     return arena_printf(l->arena,
-                        "--forget %.60s: %s takes no strategy; after the colon there can only "
-                        "be pilot, or pilot=N with a number of states",
+                        "--forget %.60s: %s takes no strategy; only pilot or pilot=N may "
+                        "follow the colon, where N is a number of states",
                         text, kind->name);
   if (*rest == ':' && kind->argument != NULL) {
     rest++;
@@ -153,8 +154,8 @@ static const char *read_forget_once(struct methods *m, struct loaded *l, const c
   if (*rest == '\0')
     return NULL;
   return arena_printf(l->arena,
-                      "--forget %.60s: %s lets states go that are not reached again, whether "
-                      "there is room or not, and takes no %s: leave it out",
+                      "--forget %.60s: %s deletes a state as soon as it cannot be reached "
+                      "again, so it takes no %s: leave it out",
                       text, kind->name, *rest == ',' ? "size" : "strategy");
 }
 
@@ -321,9 +322,9 @@ const char *methods_measure(struct methods *m, const struct options *o, struct l
     return why;
   for (uint32_t i = 0; i < m->n_progress; i++)
     if (!measure_add_expression(&m->progress, m->first_progress + i))
-      return "the values of --progress need more than 64 bits together: smaller types, or "
+      return "the values of --progress need more than 64 bits together: use smaller types, or "
              "fewer expressions";
   if (m->level != TS_NONE && !derive_progress(&m->progress, m->level, l->budget))
-    return "there is no memory for the pilot run of --progress auto";
+    return "not enough memory for the pilot run of --progress auto";
   return NULL;
 }

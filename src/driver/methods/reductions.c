@@ -94,20 +94,20 @@ static const char *read_kind(struct loaded *l, const char *word, const char *end
   char names[300];
   seams_names(OPTION_REDUCE, names, sizeof names);
   if (kind == NULL)
-    return arena_printf(l->arena, "--reduce: there is no '%.*s', but %s; see --reduce help",
+    return arena_printf(l->arena, "unknown reduction '%.*s'; choose from %s; see --reduce help",
                         shown, word, names);
   const struct reduction_kind *other = add_kind(kind, &search->reduce);
   if (other != NULL && search->reduce.automatic && other == kind)
     return arena_printf(
-        l->arena, "--reduce auto takes %s itself, where it is sound: leave out one of them",
+        l->arena, "--reduce auto already includes %s where it is sound: leave out one of them",
         kind->name);
   if (other != NULL)
-    return arena_printf(l->arena, "--reduce %s and %s: only one at a time", other->name,
-                        kind->name);
+    return arena_printf(l->arena, "--reduce %s and %s cannot be combined: choose one",
+                        other->name, kind->name);
   if (search->reduce.automatic && search->reduce.beside != NULL)
     return arena_printf(l->arena,
-                        "--reduce auto takes what is sound, and %s only if it is named: use "
-                        "--reduce %s,%s, or leave out one of them",
+                        "--reduce auto cannot be combined with %s: use --reduce %s,%s, or "
+                        "leave out one of them",
                         search->reduce.beside->name, search->reduce.kind->name,
                         search->reduce.beside->name);
   l->wants_control |= (kind->traits & REDUCTION_CHOOSES) != 0;
@@ -117,13 +117,12 @@ static const char *read_kind(struct loaded *l, const char *word, const char *end
     return arena_printf(l->arena, "--reduce %.*s: write %s:N, with N from %u to %u", shown,
                         word, kind->name, kind->least, kind->most);
   if (kind->traits & REDUCTION_CHOOSES)
-    return arena_printf(l->arena,
-                        "--reduce %.*s: there can only be :always, :alone, :chosen or "
-                        ":stubborn after %s: use one of these",
-                        shown, word, kind->name);
+    return arena_printf(
+        l->arena, "--reduce %.*s: expected :always, :alone, :chosen or :stubborn after %s",
+        shown, word, kind->name);
   return arena_printf(l->arena, "--reduce %.*s: %s after %s: leave it out", shown, word,
-                      kind->traits & REDUCTION_LOSES ? "there can only be :force"
-                                                     : "there is nothing to be said",
+                      kind->traits & REDUCTION_LOSES ? "only :force is allowed"
+                                                     : "no argument is allowed",
                       kind->name);
 }
 
@@ -168,8 +167,7 @@ const char *reducing_read(const struct options *o, struct loaded *l,
   for (const char *list; (list = options_next(o, OPTION_REDUCE, &cursor)) != NULL;) {
     *text = *text == NULL ? list : arena_printf(l->arena, "%s,%s", *text, list);
     if (has_beside(*text, NAME_NONE))
-      return "--reduce none leaves nothing out, and goes with no other name: leave out one of "
-             "them";
+      return "--reduce none cannot be combined with a reduction: leave out one of them";
   }
   for (const char *at = *text; at != NULL;) {
     const char *end = at + strcspn(at, ",");
@@ -245,11 +243,11 @@ const char *reducing_order(const struct options *o, struct loaded *l, const stru
     if (strncmp(text, "random:", 7) == 0 && text[7] >= '0' && text[7] <= '9')
       seed = strtoull(text + 7, &end, 10);
     if (end == NULL || *end != '\0')
-      return "--action-order is model, reverse or random:SEED";
+      return "--action-order must be model, reverse or random:SEED";
   }
   uint32_t *rank = arena_array(l->arena, n + (size_t)1, sizeof *rank);
   if (rank == NULL)
-    return "there is no memory for the order of actions";
+    return "not enough memory for the order of actions";
   for (uint32_t a = 0; a < n; a++)
     rank[a] = reverse ? n - 1 - a : a;
   if (!reverse)
