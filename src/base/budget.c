@@ -26,8 +26,12 @@
 /* When the kernel says nothing: what any machine of today has. */
 #define BUDGET_UNKNOWN (UINT64_C(1) << 30)
 
+/* A little more than the program and the code of an ordinary model occupy. */
+#define BUDGET_NOMINAL_PROGRAM (UINT64_C(6) << 20)
+
 struct budget {
   uint64_t limit;
+  uint64_t own; /* what the process occupied at the start */
   size_t page;
   _Atomic uint64_t all;
   _Atomic uint64_t used[BUDGET_PURPOSES];
@@ -47,6 +51,7 @@ struct budget *budget_open(uint64_t limit) {
     limit = free_bytes - free_bytes / 16 + own;
   }
   budget->limit = limit;
+  budget->own = own;
   budget->page = (size_t)sysconf(_SC_PAGESIZE);
   atomic_init(&budget->all, own);
   atomic_init(&budget->used[BUDGET_OTHER], own);
@@ -73,6 +78,19 @@ uint64_t budget_used(const struct budget *budget, enum budget_purpose purpose) {
 
 uint64_t budget_used_all(const struct budget *budget) {
   return atomic_load_explicit(&budget->all, memory_order_relaxed);
+}
+
+uint64_t budget_left(const struct budget *budget) {
+  const uint64_t used = budget_used_all(budget);
+  return used < budget->limit ? budget->limit - used : 0;
+}
+
+uint64_t budget_left_nominal(const struct budget *budget) {
+  uint64_t used = BUDGET_NOMINAL_PROGRAM;
+  for (enum budget_purpose purpose = 0; purpose < BUDGET_PURPOSES; purpose++)
+    used += purpose == BUDGET_CODE ? 0 : budget_used(budget, purpose);
+  used -= budget->own;
+  return used < budget->limit ? budget->limit - used : 0;
 }
 
 const char *budget_purpose_name(enum budget_purpose purpose) {

@@ -47,6 +47,10 @@ void budget_close(struct budget *);
 uint64_t budget_limit(const struct budget *);
 uint64_t budget_used(const struct budget *, enum budget_purpose);
 uint64_t budget_used_all(const struct budget *);
+uint64_t budget_left(const struct budget *);
+/* The same with a fixed allowance in place of what varies between equal runs: the size of the
+ * process at its start, and BUDGET_CODE. For decisions that must be reproducible. */
+uint64_t budget_left_nominal(const struct budget *);
 const char *budget_purpose_name(enum budget_purpose);
 
 /* Gives back to the system what was freed and the C library keeps for later: to be called

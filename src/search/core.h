@@ -32,11 +32,18 @@ struct search_found {
   uint64_t order;        /* among errors of one length */
 };
 
+struct search_trend {
+  uint64_t stored, open;
+};
+
 /* States on their way from one store to the next, and when they go. */
 struct search_moving {
   const struct store_kind *next;    /* where to; NULL: nowhere */
-  uint64_t at;                      /* that many states make it time */
-  const struct store_kind *refused; /* the engine could not prepare for this one */
+  uint64_t at;                      /* that many states force a migration */
+  uint64_t look;                    /* that many states: search_move_if_due() is called */
+  const struct store_kind *refused; /* an attempt to migrate to this one failed */
+  uint32_t waits;                   /* for the compiler's memory, so far */
+  struct search_trend trend[2];     /* at two earlier looks, the older first */
   bool is_moving;
   bool estimated;      /* what other stores would take, or it was tried */
   double wrong_before; /* expected wrong matches of the stores before */
@@ -61,6 +68,7 @@ struct search {
   const struct store_kind *store_kind;
   struct store *store;
   uint32_t store_bits;              /* opaque bits per state */
+  bool store_has_marks;             /* those bits are the queue proviso's enum onward_mark */
   struct store_config store_config; /* what it was opened with, numbers only */
   bool resumes_tree; /* it was made when the search was saved that goes on here */
   struct search_moving moving;
@@ -148,6 +156,8 @@ static inline const uint64_t *worker_skip(const struct worker *w, const struct o
              ? NULL
              : w->reducer.kind->skip(w->reducer.reduction, open);
 }
+/* Whether a store of this kind can keep the marks of the queue proviso, and they are needed. */
+bool search_wants_marks(const struct search *, const struct store_kind *);
 /* With puts_in_order: rows [from, n) were fired; puts them in the order of actions. */
 void worker_put_in_order(struct worker *, struct ts_batch *, uint32_t from);
 /* With tells_fired: tells the reduction what was fired. */
@@ -317,8 +327,29 @@ bool worker_relieve(struct worker *);
 /* Rows [from, to) were answered by the store that was left: what the new one calls them. The
  * answers stay. */
 void search_ask_anew(struct search *, struct rows *, uint32_t from, uint32_t to);
-/* Between two expansions: moves if memory is nearly out. */
+/* Sets moving.look, which depends only on the budget and on the number of stored states. */
+void search_schedule_look(struct search *);
+/* Sets moving.next and moving.look. */
+void search_choose_next_store(struct search *);
+
+/* move/trigger.c */
+
+/* When moving.look states are stored: migrates if memory is nearly out, and sets the next look.
+ */
 void search_move_if_due(struct search *);
+
+/* move/copy.c */
+
+/* Whether a migration to this kind goes by search_copy_states(). */
+bool search_must_copy(const struct search *, const struct store_kind *);
+/* Hashes the first n of moving.rows. */
+void search_hash_cargo(struct search *, uint32_t n);
+/* Copies all states of a store with STORE_LISTS, which stays intact, into another. False if
+ * memory ran out or the search was stopped. */
+bool search_copy_states(struct search *, const struct store_kind *, struct store_work *to);
+/* Then tells the engine of each state and frees the index of the old store, which from now on
+ * only gives states back. False if memory ran out or the search was stopped. */
+bool search_finish_copy(struct search *);
 
 /* move/sample.c */
 

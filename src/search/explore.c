@@ -63,8 +63,8 @@ static void ask(struct worker *w, struct open_range *range) {
   if (!w->order->settled(w->frontier, range))
     search_limit(s, SEARCH_MEMORY);
   w->asked = NULL;
-  if (__builtin_expect(w->figures.stored >= s->moving.at, 0) && !s->stop)
-    search_move(s, NULL, 0, 0);
+  if (__builtin_expect(w->figures.stored >= s->moving.look, 0) && !s->stop)
+    search_move_if_due(s);
 }
 
 static void expand(struct worker *w, struct open *open) {
@@ -123,7 +123,6 @@ static void look_around(struct worker *w) {
   if (w->clock.work >= w->clock.next) {
     worker_check_limits(w);
     tree_look(w);
-    search_move_if_due(w->search);
   }
   if (w->attention) {
     w->attention = false;

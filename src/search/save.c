@@ -41,9 +41,12 @@ static void pass_moves(struct search_result *result, struct sink *sink) {
   }
 }
 
+/* Optional parts of a saved search. Format 14 has only the first. */
+enum { SAVED_TREE = 1, SAVED_MARKS = 2 };
+
 bool search_pass_head(struct search *s, struct sink *sink) {
   struct store_config *config = &s->store_config;
-  bool is_made = tree_is_made(s);
+  uint8_t parts = (tree_is_made(s) ? SAVED_TREE : 0) | (s->store_has_marks ? SAVED_MARKS : 0);
   sink_section(sink, "search");
   pass_store_kind(&s->store_kind, sink);
   sink_pass(sink, &config->parameter, sizeof config->parameter);
@@ -53,8 +56,9 @@ bool search_pass_head(struct search *s, struct sink *sink) {
   sink_pass(sink, &config->kept_bits, sizeof config->kept_bits);
   sink_pass(sink, &config->states, sizeof config->states);
   sink_pass(sink, &config->room, sizeof config->room);
-  sink_pass(sink, &is_made, sizeof is_made);
-  s->resumes_tree = is_made && sink_is_read(sink);
+  sink_pass(sink, &parts, sizeof parts);
+  s->resumes_tree = (parts & SAVED_TREE) && sink_is_read(sink);
+  s->store_has_marks = (parts & SAVED_MARKS) != 0;
   pass_moves(s->result, sink);
   return sink_is_fine(sink);
 }
@@ -143,6 +147,7 @@ static bool pass_figures(struct search *s, struct sink *sink) {
     w->figures.level.width = NULL;
     s->before = seconds;
     w->clock.next = w->clock.work;
+    search_schedule_look(s);
   }
   return pass_error(s, sink);
 }

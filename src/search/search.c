@@ -31,7 +31,12 @@ static bool open_store(struct search *s) {
                                 .rebuild = options->store.rebuild};
   if (options->checkpoint.resume != NULL)
     config = s->store_config;
+  else
+    s->store_has_marks =
+        !(s->store_kind->has & STORE_IDS) && search_wants_marks(s, s->store_kind);
   s->store_bits = s->store_kind->has & STORE_KEEPS_BITS ? s->worker->engine->bits : 0;
+  if (s->store_has_marks)
+    s->store_bits = ONWARD_MARK_BITS;
   if (options->forget.kind != NULL) {
     s->store_bits = options->forget.kind->bits(s->shape, options);
     config.recycles = true;

@@ -52,8 +52,7 @@ static bool narrow(struct store *s) {
  * values have more bits than it takes to tell them apart: then these go first. */
 static bool is_dear(const struct values *v) {
   enum { SURE = 10 }; /* with 2 log n + SURE bits a match is wrong once in 2000 searches */
-  uint64_t limit = budget_limit(v->budget), used = budget_used_all(v->budget);
-  uint64_t left = used < limit ? limit - used : 0;
+  uint64_t left = budget_left_nominal(v->budget);
   uint32_t log = 64u - (uint32_t)__builtin_clzll(v->entries | 1);
   return v->bytes / 4 > left / 4 && v->layout.width > 2 * log + SURE;
 }

@@ -32,6 +32,7 @@ static const struct seam_function functions[] = {
     SEAM(store_kind, set_bits, STORE_KEEPS_BITS),
     SEAM(store_kind, each, STORE_DRAINS),
     SEAM(store_kind, release, STORE_DRAINS),
+    SEAM(store_kind, list, STORE_LISTS),
     SEAM(store_kind, save, STORE_SAVES),
     SEAM(store_kind, load, STORE_SAVES),
 };

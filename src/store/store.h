@@ -36,7 +36,8 @@ enum store_has {
   STORE_USES_PARENTS = 256, /* is faster or smaller for rows that have parents */
   STORE_SAVES = 512,        /* can be written to a file and read again */
   STORE_REBUILDS = 1024,    /* finds most states again by firing the events that led to them */
-  STORE_PATCHES = 2048      /* is faster for long rows that have parents */
+  STORE_PATCHES = 2048,     /* is faster for long rows that have parents */
+  STORE_LISTS = 4096        /* lists its refs; states with close refs are alike */
 };
 
 /* What a store does that rebuilds states; see comback.c. */
@@ -177,6 +178,11 @@ struct store_kind {
    * their memory bit by bit; with 0 and 0 only what is not needed for each(). After that there
    * is nothing but each() from there on, this, usage and close. */
   void (*release)(struct store_work *, uint64_t cursor, uint32_t n);
+
+  /* STORE_LISTS: the refs from *cursor on, which is 0 at first, in an order unrelated to their
+   * values. Returns how many, at most STORE_DRAIN; 0: none is left. release() takes these
+   * cursors too, and get() still works after it unless states were ever removed. */
+  uint32_t (*list)(const struct store_work *, uint64_t *cursor, uint64_t *ref);
 
   /* STORE_SAVES: writes all that the store knows, when no worker is at work; and reads it into
    * one that was just opened with the same config. Then refs, ids, bits, answers and figures

@@ -347,6 +347,14 @@ static uint32_t tree_each(struct store_work *work, uint64_t *cursor, struct rows
   return batch->n;
 }
 
+static uint32_t tree_list(const struct store_work *work, uint64_t *cursor, uint64_t *ref) {
+  struct cleary_entry entry[CLEARY_LISTED];
+  const uint32_t n = cleary_list(&work->store->root, cursor, entry);
+  for (uint32_t i = 0; i < n; i++)
+    ref[i] = ref_of(work->store, entry[i].key);
+  return n;
+}
+
 static void tree_release(struct store_work *work, uint64_t cursor, uint32_t n) {
   work->store->draining = true;
   cleary_release(&work->store->root, cursor, n);
@@ -406,7 +414,7 @@ const struct store_kind store_tree = {
     .name = "tree",
     .summary = "tree compression: states share their common parts; exact",
     .has = STORE_EXACT | STORE_HANDLES | STORE_GETS | STORE_REMOVES | STORE_KEEPS_BITS |
-           STORE_DRAINS | STORE_SAVES,
+           STORE_DRAINS | STORE_LISTS | STORE_SAVES,
     .samples = 1 << 14,
     .open = tree_open,
     .close = tree_close,
@@ -421,6 +429,7 @@ const struct store_kind store_tree = {
     .set_bits = tree_set_bits,
     .each = tree_each,
     .release = tree_release,
+    .list = tree_list,
     .usage = tree_usage,
     .check = tree_check,
     .save = tree_save,

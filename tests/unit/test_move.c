@@ -289,6 +289,41 @@ static void test_no_pilot_too_late(void **state) {
   assert_false(world.rests);
 }
 
+static const uint64_t COMPILER_BYTES = 129 << 20;
+
+/* Ends the pretended compiler once the search stands still. */
+static bool end_compiler(void *context, const struct search_figures *figures) {
+  uint64_t *stored = context;
+  if (*stored == figures->stored && budget_used(world.budget, BUDGET_CODE) > 0)
+    budget_return(world.budget, BUDGET_CODE, COMPILER_BYTES);
+  *stored = figures->stored;
+  return true;
+}
+
+/* Memory that the system's compiler holds is waited for, and causes no migration. */
+static void test_waits_for_the_compiler(void **state) {
+  struct search_options options = options_of("bfs", false, true);
+  struct search_result result;
+  uint64_t stored = 0;
+  (void)state;
+  make_world(0, 0, 0, MANY);
+  world.memory.refuse_at = 0;
+  options.store.move_after = 0;
+  options.progress = end_compiler;
+  options.context = &stored;
+  world.budget = budget_open(0);
+  const uint64_t base = budget_used_all(world.budget);
+  budget_close(world.budget);
+  world.budget = budget_open(base + COMPILER_BYTES + (4 << 20));
+  assert_true(budget_claim(world.budget, BUDGET_CODE, COMPILER_BYTES));
+  search_run(&world.graph.ts, &options, world.budget, &result);
+  assert_int_equal(budget_used(world.budget, BUDGET_CODE), 0);
+  assert_int_equal(result.verdict, SEARCH_VERIFIED);
+  assert_int_equal(result.n_moves, 0);
+  search_result_free(&result);
+  budget_close(world.budget);
+}
+
 /* Argument: only the case of that name; it may contain * and ?. */
 int main(int n, char **word) {
   cmocka_set_test_filter(n > 1 ? word[1] : NULL);
@@ -297,6 +332,7 @@ int main(int n, char **word) {
                                      cmocka_unit_test(test_refused_for_a_while),
                                      cmocka_unit_test(test_limits),
                                      cmocka_unit_test(test_squeezed),
+                                     cmocka_unit_test(test_waits_for_the_compiler),
                                      cmocka_unit_test(test_no_pilot_too_late)};
   return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -294,8 +294,9 @@ static bool becomes_packed(const struct frontier *f, const struct store_kind *to
 
 static uint64_t bfs_move_needs(const struct frontier *f, const struct store_kind *to) {
   uint64_t waiting = f->queue.tail - f->queue.head;
-  uint64_t room = pack_bytes(f->pack) + 8;
-  return becomes_packed(f, to) ? waiting * room + QUEUE_SLACK : 0;
+  uint64_t bytes = waiting * pack_bytes(f->pack), freed = waiting * f->queue.room;
+  uint64_t slack = bytes < QUEUE_SLACK ? bytes + QUEUE_SLACK / 32 : QUEUE_SLACK;
+  return becomes_packed(f, to) ? (bytes > freed ? bytes - freed : 0) + slack : 0;
 }
 
 /* Names become packed states, as long as the old store can be asked. */
@@ -331,7 +332,7 @@ static bool bfs_moved(struct frontier *f, uint64_t old_ref, uint64_t ref, const 
   return queue_add(&f->next, ref, row, length);
 }
 
-static void bfs_use(struct frontier *f, const struct store_kind *kind,
+static bool bfs_use(struct frontier *f, const struct store_kind *kind,
                     struct store_work *store) {
   f->config.store_kind = kind;
   f->config.store = store;
@@ -342,6 +343,7 @@ static void bfs_use(struct frontier *f, const struct store_kind *kind,
     f->next = (struct queue){.budget = f->config.budget};
   }
   f->rows.has_parents = false;
+  return !f->failed;
 }
 
 /* ---- the rest ---------------------------------------------------------------------- */

@@ -365,11 +365,12 @@ static bool dfs_moved(struct frontier *f, uint64_t old_ref, uint64_t ref, const 
   return true;
 }
 
-static void dfs_use(struct frontier *f, const struct store_kind *kind,
+static bool dfs_use(struct frontier *f, const struct store_kind *kind,
                     struct store_work *store) {
   (void)kind;
   (void)store;
   say_parents(f, false);
+  return true;
 }
 
 /* Then all there is is on the stack. */

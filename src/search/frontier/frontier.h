@@ -155,8 +155,9 @@ struct frontier_kind {
   /* A state went to the new store. False if memory ran out. */
   bool (*moved)(struct frontier *, uint64_t old_ref, uint64_t ref, const uint8_t *row,
                 uint32_t length);
-  /* All went, and the search goes on with this store (or the move failed, and it ends). */
-  void (*use)(struct frontier *, const struct store_kind *, struct store_work *);
+  /* All went, and the search goes on with this store (or the move failed, and it ends). False
+   * if open states were lost because memory ran out in `move`. */
+  bool (*use)(struct frontier *, const struct store_kind *, struct store_work *);
 
   /* Whether nothing is in hand: no row, no state expanded in part, the root included. Then it
    * may be saved. */

@@ -19,9 +19,9 @@ enum {
 
 /* A store is worth moving to if it takes at most this share of the present one, or this of the
  * usual next one: the automaton takes two to three times as long as a tree, and open states are
- * kept whole beside it. The usual one is good enough anyway if it takes at most that share of
- * the present one. */
-static const double ESTIMATE_CLEARLY = 0.85, ESTIMATE_USUAL = 0.6, ESTIMATE_PLENTY = 0.1;
+ * kept whole beside it. The usual one is faster, so it goes first if it takes at most that
+ * share of the present one. */
+static const double ESTIMATE_CLEARLY = 0.85, ESTIMATE_USUAL = 0.6, ESTIMATE_PLENTY = 0.5;
 
 struct estimate {
   struct search *search;
@@ -95,11 +95,6 @@ static bool lists(const struct store_kind *kind) {
   return (kind->has & needs) == needs && !(kind->has & STORE_REBUILDS);
 }
 
-static uint64_t memory_left(const struct budget *budget) {
-  uint64_t limit = budget_limit(budget), used = budget_used_all(budget);
-  return used < limit ? limit - used : 0;
-}
-
 /* As at most `most` of the states show. */
 static void estimate(struct search *s, uint64_t most) {
   struct estimate e = {.search = s, .states = s->worker->figures.stored};
@@ -125,7 +120,7 @@ bool search_estimate_move(struct search *s) {
   if (s->moving.estimated || !s->options->store.moves || stored < ESTIMATE_MOVE)
     return false;
   s->moving.estimated = true;
-  estimate(s, memory_left(s->budget) / ESTIMATE_TRY / (ts_stride(s->shape) + 16));
+  estimate(s, budget_left_nominal(s->budget) / ESTIMATE_TRY / (ts_stride(s->shape) + 16));
   return s->result->n_estimates > 0;
 }
 

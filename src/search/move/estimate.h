@@ -30,12 +30,9 @@ bool search_estimate_move(struct search *);
  * as good. */
 bool search_suits(const struct search *, const struct store_kind *);
 
-/* Which exact store the states should move to, `next` being what is usual, or NULL: the
- * smallest one, if it is estimated to take clearly less than that and that is not small enough,
- * or without a usual one clearly less than the present store; else `next`, or NULL where that
- * takes more than the present one. Only those that suit. From `full`, which
- * hands states out as they were found: in another order the automaton would be large before it
- * is small. */
+/* The exact store to migrate to, or NULL. `next` is the usual one, or NULL, and is taken if it
+ * is estimated to save enough. Otherwise the smallest suitable store is, if it takes clearly
+ * less than `next` or, without one, than the present store. */
 const struct store_kind *search_better_store(const struct search *,
                                              const struct store_kind *next);
 

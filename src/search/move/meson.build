@@ -1,1 +1,1 @@
-search_sources += files('curve.c', 'estimate.c', 'move.c', 'pilot.c', 'sample.c')
+search_sources += files('copy.c', 'curve.c', 'estimate.c', 'move.c', 'pilot.c', 'sample.c', 'trigger.c')

@@ -1,13 +1,12 @@
 /* move.c - when memory is short the states move to a smaller store, and the search goes on.
  *
- * One store follows the other: `full`, which is fast, then `tree`, which is exact too and
- * mostly takes a sixth; and if the user allows it those that may miss states. If not, another
- * exact store takes the place of `tree` where it is estimated to take less (estimate.h). That
- * one is the last: it does not hand its states out again, as those that may miss states need. A
- * move goes piece by piece. The old store first gives back what only look-ups need (of `full`
- * the index: more than `tree` takes in all), then hands out states and gives back what held
- * them, while the new one grows; so a move needs no memory of its own. The rows for it are
- * taken when the search begins.
+ * The fastest store comes first: `full`, then `tree`, which is also exact and usually takes a
+ * sixth. After that come the lossy stores if the user allows them, or else `automaton`. Where
+ * `tree` is estimated to save little, a smaller exact store takes its place (estimate.h). The
+ * old store first frees what only lookups need (the index of `full`, which is larger than all
+ * of `tree`), then frees its states as it hands them out, so a migration needs no memory of its
+ * own. The exception is the migration from `tree` to an exact store (copy.c). The rows for a
+ * migration are allocated when the search begins.
  *
  * Where cycles are looked for states only go to stores with which the search could have begun.
  * Its engine hears of each (engine.h), and rewrites the names that it keeps.
@@ -16,12 +15,9 @@
  * parents are kept and levels counted. What does: the refs that open states are waiting
  * under. Orders rewrite these (frontier.h), and here those of rows in hand are asked for anew.
  *
- * It is due when a store, the stack or the list of parents finds no memory, or a little
- * before: when the next growth of the store's table would leave too little, so that it is not
- * the queue that finds none, which cannot ask. From an exact store to one that may miss states
- * it is put off to the last, for the whole search may yet fit. A move that comes to its end too
- * early (memory ran out in spite of all, a time limit) has lost states: then the search ends,
- * and says so.
+ * A migration starts when memory is nearly out (trigger.c), or when the store, the stack or the
+ * list of parents finds none. One that is cut short, by memory or a time limit, has lost
+ * states: the search then ends and says so.
  */
 #include "search/move/estimate.h"
 #include "search/tree/tree.h"
@@ -32,9 +28,8 @@
 
 enum {
   MOVE_ROWS = 2 * STORE_DRAIN,
-  MOVE_NEAR = 16,     /* of a budget of that many parts one is left: it is time */
-  MOVE_LAST = 64,     /* the same where states may be missed from then on */
-  MOVE_WORTH = 8,     /* the store has more than one of that many parts of the budget */
+  MOVE_SHARE = 256,   /* the states between two looks at memory take this fraction of it, */
+  MOVE_STEP = 4096,   /* and are at most this many */
   MOVE_LOOK = 1 << 14 /* states between two looks at the clock */
 };
 
@@ -46,31 +41,49 @@ struct road {
 static const struct road roads[] = {{"full", "tree", true},
                                     {"full", "collapse", true},
                                     {"tree", "compact", false},
+                                    {"tree", "automaton", true},
                                     {"compact", "bitline", false}};
+
+/* A copy is made only for lack of memory. */
+static bool can_follow(const struct search *s, const struct store_kind *kind) {
+  return search_suits(s, kind) &&
+         (!search_must_copy(s, kind) || s->options->store.move_after == 0);
+}
 
 static const struct store_kind *usual_next(const struct search *s) {
   for (uint32_t i = 0; i < sizeof roads / sizeof *roads; i++)
     if (strcmp(roads[i].from, s->store_kind->name) == 0 &&
         (roads[i].exact || s->options->store.allow_lossy) &&
-        search_suits(s, store_by_name(roads[i].to)))
+        can_follow(s, store_by_name(roads[i].to)))
       return store_by_name(roads[i].to);
   return NULL;
 }
 
-static void set_next(struct search *s) {
+void search_schedule_look(struct search *s) {
+  if (s->moving.rows.hash == NULL)
+    return;
+  const uint64_t stored = s->worker->figures.stored;
+  const uint64_t fit = budget_limit(s->budget) / MOVE_SHARE / (ts_stride(s->shape) + 16);
+  const uint64_t step = fit < MOVE_STEP ? fit + 1 : MOVE_STEP;
+  const uint64_t next = stored - stored % step + step;
+  s->moving.look = next < s->moving.at ? next : s->moving.at;
+}
+
+void search_choose_next_store(struct search *s) {
   s->moving.next = usual_next(s);
-  if (!s->options->store.allow_lossy)
+  if (!s->options->store.allow_lossy && s->result->n_moves == 0)
     s->moving.next = search_better_store(s, s->moving.next);
   if (!(s->store_kind->has & STORE_DRAINS) || s->result->n_moves == SEARCH_MOST_MOVES)
     s->moving.next = NULL;
   s->moving.at = s->moving.next == NULL || s->options->store.move_after == 0
                      ? UINT64_MAX
                      : s->worker->figures.stored + s->options->store.move_after;
+  search_schedule_look(s);
 }
 
 bool search_open_moving(struct search *s) {
   struct search_moving *cargo = &s->moving;
-  s->moving.at = UINT64_MAX;
+  s->moving.at = s->moving.look = UINT64_MAX;
   if (!s->options->store.moves || !(s->worker->order->traits & FRONTIER_MOVES) ||
       tree_names_states(s))
     return true;
@@ -89,20 +102,13 @@ bool search_open_moving(struct search *s) {
   cargo->old_ref = at + 2 * MOVE_ROWS;
   cargo->bits = at + 3 * MOVE_ROWS;
   memset(edge, 0, MOVE_ROWS * sizeof *edge);
-  set_next(s);
+  search_choose_next_store(s);
   return true;
 }
 
 void search_close_moving(struct search *s) {
   if (s->moving.rows.hash != NULL)
     budget_unmap(s->budget, BUDGET_OTHER, s->moving.rows.hash, s->moving.bytes);
-}
-
-static void hash_cargo(struct search *s) {
-  struct rows *rows = &s->moving.rows;
-  for (uint32_t i = 0; i < rows->batch.n; i++)
-    rows->hash[i] =
-        hash_finish(hash_raw(s->hash, rows_at(rows, i), rows->batch.edge[i].length));
 }
 
 static bool tell_engine(struct search *s, uint32_t i) {
@@ -123,7 +129,7 @@ static bool unload(struct search *s, const struct store_kind *kind, struct store
   if (kind->put(to, rows, 0, n) < n)
     return false;
   for (uint32_t i = 0; i < n; i++) {
-    if (s->store_bits > 0 && (kind->has & STORE_KEEPS_BITS))
+    if (s->store_bits > 0 && (kind->has & STORE_KEEPS_BITS) && cargo->bits[i] != 0)
       kind->set_bits(to, rows->ref[i], cargo->bits[i]);
     if (!s->worker->order->moved(s->worker->frontier, cargo->old_ref[i], rows->ref[i],
                                  rows_at(rows, i), rows->batch.edge[i].length) ||
@@ -131,6 +137,14 @@ static bool unload(struct search *s, const struct store_kind *kind, struct store
       return false;
   }
   return true;
+}
+
+/* The marks of the queue proviso go from its own table into the new store. */
+static void mark_cargo(struct search *s, uint32_t n) {
+  const struct worker *w = s->worker;
+  const uint64_t first_open = w->order->first_open(w->frontier);
+  for (uint32_t i = 0; i < n; i++)
+    s->moving.bits[i] = onward_mark(&w->reducer.onward, s->moving.rows.ref[i], first_open);
 }
 
 static bool carry(struct search *s, const struct store_kind *kind, struct store_work *to) {
@@ -142,7 +156,9 @@ static bool carry(struct search *s, const struct store_kind *kind, struct store_
                           cargo->bits)) > 0) {
     cargo->rows.batch.n = n;
     if (keeps_states)
-      hash_cargo(s);
+      search_hash_cargo(s, n);
+    if (s->store_has_marks && (s->store_kind->has & STORE_IDS))
+      mark_cargo(s, n);
     if (!unload(s, kind, to)) {
       search_limit(s, SEARCH_MEMORY);
       return false;
@@ -162,10 +178,14 @@ static bool open_target(struct search *s, const struct store_kind *kind, struct 
                         struct store_work **work) {
   struct store_usage usage;
   s->store_kind->usage(s->store, &usage);
-  uint64_t limit = budget_limit(s->budget), used = budget_used_all(s->budget);
-  uint64_t room = usage.reserved + (used < limit ? limit - used : 0);
+  uint64_t room = usage.reserved + budget_left_nominal(s->budget);
   struct store_config config = {
       .kept_bits = usage.kept_bits, .states = s->worker->figures.stored, .room = room};
+  if (search_wants_marks(s, kind) &&
+      s->worker->order->first_open(s->worker->frontier) != STORE_NONE) {
+    s->store_has_marks = true;
+    s->store_bits = ONWARD_MARK_BITS;
+  }
   s->moving.cursor = 0;
   s->store_kind->release(s->worker->store, 0, 0);
   return search_open_store(s->worker, kind, &config, target, work);
@@ -188,9 +208,12 @@ static void replace(struct search *s, const struct store_kind *kind, struct stor
   s->moving.wrong_before += before.wrong_matches - after.wrong_matches;
   s->store_kind->end(s->worker->store);
   s->store_kind->close(s->store);
+  onward_free(&s->worker->reducer.onward, s->budget);
   budget_trim();
-  if (!(kind->has & STORE_KEEPS_BITS))
+  if (!(kind->has & STORE_KEEPS_BITS)) {
     s->store_bits = 0;
+    s->store_has_marks = false;
+  }
   s->store_kind = kind;
   s->store = to;
   s->worker->store = work;
@@ -201,10 +224,9 @@ static void replace(struct search *s, const struct store_kind *kind, struct stor
 /* Whether what open states will take leaves a gain, and there is room for it now. */
 static bool pays(struct search *s, const struct store_kind *kind) {
   struct store_usage usage;
-  uint64_t limit = budget_limit(s->budget), used = budget_used_all(s->budget);
   uint64_t needs = s->worker->order->move_needs(s->worker->frontier, kind);
   s->store_kind->usage(s->store, &usage);
-  return needs == 0 || (used < limit && needs < limit - used &&
+  return needs == 0 || (needs < budget_left(s->budget) &&
                         (s->options->store.move_after > 0 || needs < usage.reserved / 2));
 }
 
@@ -213,7 +235,7 @@ static bool pays(struct search *s, const struct store_kind *kind) {
  * path. */
 static bool agreed(struct search *s, const struct store_kind *kind) {
   struct worker *w = s->worker;
-  if (kind == s->moving.refused || !pays(s, kind) || !w->order->move(w->frontier, kind))
+  if (!pays(s, kind) || !w->order->move(w->frontier, kind))
     return false;
   if (w->engine->move == NULL || w->engine->move(w, kind))
     return true;
@@ -221,11 +243,8 @@ static bool agreed(struct search *s, const struct store_kind *kind) {
   return false;
 }
 
-bool search_move(struct search *s, struct rows *rows, uint32_t from, uint32_t to) {
-  const struct store_kind *kind = s->moving.next;
-  if (kind == NULL || s->moving.is_moving || s->stop || !agreed(s, kind))
-    return false;
-  s->moving.is_moving = true;
+/* Drains the store into a new one. False if states were lost. */
+static bool drain(struct search *s, const struct store_kind *kind) {
   struct store *store;
   struct store_work *work;
   bool opened = open_target(s, kind, &store, &work), fine = opened && carry(s, kind, work);
@@ -235,10 +254,59 @@ bool search_move(struct search *s, struct rows *rows, uint32_t from, uint32_t to
     search_limit(s, SEARCH_MEMORY);
   s->result->cut_in_move = opened && !fine;
   s->worker->order->use(s->worker->frontier, s->store_kind, s->worker->store);
+  return fine;
+}
+
+/* Whether the frontier, prepared for this kind, fits into the memory of the store's index and
+ * `spare` bytes. */
+static bool frontier_fits(const struct search *s, const struct store_kind *kind,
+                          uint64_t spare) {
+  struct store_usage usage;
+  s->store_kind->usage(s->store, &usage);
+  return s->worker->order->move_needs(s->worker->frontier, kind) < usage.index_bytes + spare;
+}
+
+/* Builds the new store beside the old one, which stays in use if that fails. Then the old index
+ * makes room for the frontier. */
+static bool copy(struct search *s, const struct store_kind *kind) {
+  struct worker *w = s->worker;
+  const struct store_config old_config = s->store_config, config = {0};
+  struct store *store;
+  struct store_work *work;
+  const bool opened = search_open_store(w, kind, &config, &store, &work);
+  if (!opened || !search_copy_states(s, kind, work) ||
+      !frontier_fits(s, kind, budget_left(s->budget)) ||
+      (w->engine->move != NULL && !w->engine->move(w, kind))) {
+    if (opened) {
+      kind->end(work);
+      kind->close(store);
+      budget_trim();
+    }
+    s->store_config = old_config;
+    s->moving.refused = kind;
+    return false;
+  }
+  const bool prepared = search_finish_copy(s) && w->order->move(w->frontier, kind);
+  replace(s, kind, store, work);
+  s->result->cut_in_move = !w->order->use(w->frontier, kind, work) || !prepared;
+  if (s->result->cut_in_move)
+    search_limit(s, SEARCH_MEMORY);
+  return !s->result->cut_in_move;
+}
+
+bool search_move(struct search *s, struct rows *rows, uint32_t from, uint32_t to) {
+  const struct store_kind *kind = s->moving.next;
+  if (kind == NULL || kind == s->moving.refused || s->moving.is_moving || s->stop)
+    return false;
+  const bool copies = search_must_copy(s, kind);
+  if (!(copies ? frontier_fits(s, kind, budget_left_nominal(s->budget)) : agreed(s, kind)))
+    return false;
+  s->moving.is_moving = true;
+  const bool fine = copies ? copy(s, kind) : drain(s, kind);
   if (fine && rows != NULL)
     search_ask_anew(s, rows, from, to);
   s->moving.is_moving = false;
-  set_next(s);
+  search_choose_next_store(s);
   return fine;
 }
 
@@ -246,23 +314,4 @@ bool worker_relieve(struct worker *w) {
   const struct open_range *asked = w->asked;
   return asked == NULL ? search_move(w->search, NULL, 0, 0)
                        : search_move(w->search, asked->rows, asked->from, asked->to);
-}
-
-void search_move_if_due(struct search *s) {
-  struct store_usage usage;
-  uint64_t limit = budget_limit(s->budget), used = budget_used_all(s->budget);
-  if (s->stop || (used < limit && limit - used > limit / 2))
-    return;
-  if (search_estimate_move(s) && s->moving.rows.hash != NULL)
-    set_next(s);
-  if (s->moving.next == NULL)
-    return;
-  s->store_kind->usage(s->store, &usage);
-  uint64_t needs = s->worker->order->move_needs(s->worker->frontier, s->moving.next);
-  if (s->moving.next->has & STORE_EXACT)
-    needs += usage.index_bytes / 4 + limit / MOVE_NEAR;
-  else
-    needs += limit / (s->store_kind->has & STORE_EXACT ? MOVE_LAST : MOVE_NEAR);
-  if ((used >= limit || limit - used <= needs) && usage.reserved > limit / MOVE_WORTH)
-    search_move(s, NULL, 0, 0);
 }

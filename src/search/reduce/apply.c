@@ -8,6 +8,13 @@
 
 #include <string.h>
 
+bool search_wants_marks(const struct search *s, const struct store_kind *kind) {
+  const unsigned needs = STORE_HANDLES | STORE_GETS | STORE_KEEPS_BITS;
+  const struct engine *engine = s->worker->engine;
+  return (kind->has & needs) == needs && engine->bits == 0 &&
+         !(engine->needs & ENGINE_CYCLES) && reducer_uses_marks(s->shape, s->options);
+}
+
 /* Rows are few, and nearly in order. */
 void worker_put_in_order(struct worker *w, struct ts_batch *batch, uint32_t from) {
   const uint32_t *rank = w->search->options->reduce.action_rank;

@@ -61,15 +61,34 @@ static uint64_t first_open(const struct worker *w) {
              : STORE_NONE;
 }
 
+/* Under a tree of open states, an open state does not come with its name in the store. */
+static bool uses_store_marks(const struct worker *w) {
+  return w->search->store_has_marks && w->search->tree == NULL;
+}
+
 /* A state was tried, and fired in full or not: what later choices have to know of it. */
 static void note_fired(struct worker *w, const struct open *open, bool in_full) {
   if (w->reducer.asks_to_fire) {
-    if ((in_full || w->reducer.leads_onward) && first_open(w) != STORE_NONE)
+    const bool leads = in_full || w->reducer.leads_onward;
+    if (uses_store_marks(w))
+      w->search->store_kind->set_bits(w->store, open->name,
+                                      leads ? ONWARD_LEADS : ONWARD_UNKNOWN);
+    else if (leads && first_open(w) != STORE_NONE)
       onward_add(&w->reducer.onward, open->number, w->search->budget);
   } else if (w->reducer.may_ignore && !in_full &&
              !streaks_add(&w->reducer.streaks, open->depth, open->raw)) {
     search_limit(w->search, SEARCH_MEMORY);
   }
+}
+
+/* The mark of a stored successor of `open`; `first` is first_open(). */
+static enum onward_mark mark_of(const struct worker *w, const struct open *open, uint64_t ref,
+                                uint64_t first) {
+  if (first != STORE_NONE)
+    return onward_mark(&w->reducer.onward, ref, first);
+  if (!uses_store_marks(w) || ref == open->name)
+    return ONWARD_UNKNOWN;
+  return (enum onward_mark)w->search->store_kind->bits(w->store, ref);
 }
 
 /* Whether some row that is not left out leads to a state that will be looked at later, or that
@@ -89,10 +108,10 @@ static bool leads_on(struct worker *w, const struct open *open, uint32_t from,
         return true;
       continue;
     }
-    bool is_new = rows->answer[i] == STORE_NEW;
-    on |= is_new || rows->ref[i] >= first;
-    w->reducer.leads_onward |=
-        !is_new && first != STORE_NONE && onward_has(&w->reducer.onward, rows->ref[i]);
+    const enum onward_mark mark =
+        rows->answer[i] == STORE_NEW ? ONWARD_OPEN : mark_of(w, open, rows->ref[i], first);
+    on |= mark == ONWARD_OPEN;
+    w->reducer.leads_onward |= mark == ONWARD_LEADS;
   }
   return on || w->reducer.leads_onward;
 }

@@ -6,9 +6,15 @@
 /* Whether what is put off may matter: not where there is nothing to find but deadlocks. What
  * is chosen in a product, chosen it must be for every state of the claim (docs/methods/por.md).
  */
-static bool may_ignore(const struct reducer *r, const struct ts_shape *shape) {
-  return !r->chooses_same &&
+static bool may_ignore(const struct reduction_kind *kind, const struct ts_shape *shape) {
+  return !((kind->traits & REDUCTION_CHOOSES) && shape->product_of != NULL) &&
          (shape->n_faults > 0 || shape->n_properties > 0 || ts_notes(shape)->n_statements > 0);
+}
+
+bool reducer_uses_marks(const struct ts_shape *shape, const struct search_options *options) {
+  const struct reduction_kind *kind = options->reduce.kind;
+  return kind != NULL && (kind->traits & REDUCTION_CHOOSES) && may_ignore(kind, shape) &&
+         (options->order.kind->traits & FRONTIER_NUMBERED) && options->forget.kind == NULL;
 }
 
 bool reducer_open(struct reducer *r, const struct ts_shape *shape,
@@ -16,7 +22,7 @@ bool reducer_open(struct reducer *r, const struct ts_shape *shape,
   const struct reduction_kind *kind = options->reduce.kind;
   r->chooses = (kind->traits & REDUCTION_CHOOSES) != 0;
   r->chooses_same = r->chooses && shape->product_of != NULL;
-  r->may_ignore = may_ignore(r, shape);
+  r->may_ignore = may_ignore(kind, shape);
   const struct reduction_config config = {.shape = shape,
                                           .budget = budget,
                                           .rank = options->reduce.action_rank,

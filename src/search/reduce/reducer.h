@@ -33,6 +33,8 @@ struct reducer {
   struct worth worth;          /* the cost model */
 };
 
+/* Whether the queue proviso distinguishes stored states by their enum onward_mark. */
+bool reducer_uses_marks(const struct ts_shape *, const struct search_options *);
 /* Opens the reductions that the options name. False if the budget is exhausted. */
 bool reducer_open(struct reducer *, const struct ts_shape *, const struct search_options *,
                   struct budget *);

@@ -1,0 +1,100 @@
+#!/usr/bin/env python3
+"""--store auto: which stores it takes and when, and that reduction is as strong in them.
+
+    migration.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
+"""
+
+import sys
+
+from harness import MIXED, main
+
+# 16 ** 5 states: 20 MiB in full, 3 MiB in tree, and almost nothing in automaton.
+GRID = "".join(f"process P{i} {{ int n; state a; init a; trans a -> a {{ guard n < 15; effect n = n + 1; }}; }}\n"
+               for i in range(5)) + "system async;\n"
+GRID_STATES = 16 ** 5
+GRID_EVENTS = 5 * 15 * 16 ** 4
+
+
+def migrations(answer):
+    return [(move["to"], move["states"]) for move in answer["moves"]]
+
+
+def stores(answer):
+    return [move["to"] for move in answer["moves"]]
+
+
+def check_reduction_is_as_strong_in_smaller_stores(t):
+    for model, states in [("lossy.dve", 1684), ("lossy.pml", 217)]:
+        search = [f"{t.source}/models/{model}", "--reduce", "por:always"]
+        for words in ["--store full", "--store tree", "--store collapse", "--move-after 1", "--move-after 100"]:
+            assert t.check(*search, *words.split())["states"]["stored"] == states, (model, words)
+
+
+def check_reduction_is_as_strong_after_resuming(t):
+    model = f"{t.source}/models/lossy.dve"
+    for words in ["--store tree", "--move-after 100", "--move-after 1000"]:
+        t.check(model, "--reduce", "por:always", *words.split(), "--checkpoint", "saved,0.000001",
+                "--max-visits", "600", status=3)
+        assert t.check(model, "--resume", "saved")["states"]["stored"] == 1684, words
+        (t.folder / "saved").unlink()
+
+
+def check_tree_is_kept_while_it_fits(t):
+    if t.is_sanitized():
+        return  # the program itself takes more than these budgets there
+    answer = t.check(t.file("m.dve", GRID), "--memory", "18M")
+    assert stores(answer) == ["tree"] and answer["states"]["stored"] == GRID_STATES, answer
+
+
+def check_automaton_follows_when_tree_runs_short(t):
+    if t.is_sanitized():
+        return
+    t.file("m.dve", GRID)
+    t.check("m.dve", "--memory", "9M", "--store", "tree", status=3)
+    for order in ["bfs", "dfs"]:
+        answer = t.check("m.dve", "--memory", "9M", "--order", order)
+        assert stores(answer) == ["tree", "automaton"], (order, answer)
+        assert (answer["states"]["stored"], answer["events"]) == (GRID_STATES, GRID_EVENTS), (order, answer)
+
+
+def check_errors_are_found_after_two_migrations(t):
+    if t.is_sanitized():
+        return
+    t.file("m.dve", GRID)
+    answer = t.check("m.dve", "--memory", "9M", "--plan", "none", "--property", "deadlock", status=1)
+    assert stores(answer) == ["tree", "automaton"] and len(answer["counterexample"]["steps"]) == 75, answer
+
+
+def check_nested_search_migrates_twice(t):
+    if t.is_sanitized():
+        return
+    t.file("m.dve", GRID)
+    search = ["m.dve", "--ltl", "<>[](P0.n > 3)", "--cycles", "ndfs"]
+    answer, roomy = t.check(*search, "--memory", "10M"), t.check(*search, "--store", "full")
+    assert stores(answer) == ["tree", "automaton"], answer
+    assert answer["states"]["stored"] == roomy["states"]["stored"], (answer, roomy)
+
+
+def check_a_copy_that_does_not_fit_loses_nothing(t):
+    if t.is_sanitized():
+        return
+    t.file("m.dve", MIXED)
+    answer, in_tree = (t.check("m.dve", "--memory", "20M", "--store", store, status=3) for store in ["auto", "tree"])
+    assert stores(answer) == ["tree"] and "store automaton" in answer["reason"], answer
+    assert answer["states"]["stored"] > 0.9 * in_tree["states"]["stored"], (answer, in_tree)
+
+
+def check_equal_runs_migrate_at_the_same_states(t):
+    if t.is_sanitized():
+        return
+    t.file("m.dve", GRID)
+    search = ["m.dve", "--memory", "11M"]
+    first = migrations(t.check(*search))
+    assert len(first) == 2, first
+    assert migrations(t.check(*search, "--compiler", "tcc")) == first
+    t.environment["PADDING"] = "x" * 100000  # a larger process at the start
+    assert migrations(t.check(*search)) == first
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))
