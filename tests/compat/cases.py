@@ -69,6 +69,10 @@ CHECKPOINTS = {
 
 for store in ["full", "tree", "collapse", "automaton", "comback", "compact:40", "bitstate:3,1M", "bitline:3,1M"]:
     CHECKPOINTS["store-" + store.split(":")[0]] = f"counters.dve --store {store}"
+# The invariant makes the queue proviso necessary.
+for name, words in [("tree", "--store tree"), ("collapse", "--store collapse"), ("automaton", "--store automaton"),
+                    ("migrated", "--move-after 20")]:
+    CHECKPOINTS["proviso-" + name] = f"counters.dve --reduce auto --invariant 'c < 8' {words}"
 for order in ["bfs", "dfs", "bbfs:5", "alt:2,3", "best:a+b", "random"]:
     CHECKPOINTS["order-" + order.split(":")[0]] = f"counters.dve --order {order}"
 for engine in ["ndfs", "scc", "owcty"]:
