@@ -9,9 +9,10 @@ import re
 import signal
 import subprocess
 import sys
+import time
 
 from harness import DIVIDES, ENDLESS, LOCKS, ROUND, main, on_terminal
-from readiness import ignores, is_searching, wait_until
+from readiness import Progress, ignores, wait_until
 
 # Three counters: 13 * 11 * 7 states, cycles, and many ways to each.
 
@@ -137,15 +138,16 @@ def check_reductions_are_all_named(t):
 def check_hangup_ends_in_order(t):
     t.file("m.dve", ENDLESS)
     for ignored in [False, True]:
-        process = t.start("check", "--memory", "2G", "m.dve",
-                          preexec_fn=lambda how=ignored: signal.signal(signal.SIGHUP, signal.SIG_IGN if how
-                                                                       else signal.SIG_DFL))
-        wait_until(process, lambda: is_searching(process))
-        assert ignores(process, signal.SIGHUP) == ignored
-        process.send_signal(signal.SIGHUP)
-        if ignored:
-            process.send_signal(signal.SIGTERM)
-        out, _ = process.communicate(timeout=30)
+        with Progress() as progress:
+            process = t.start("check", "--memory", "2G", "m.dve", stderr=progress.theirs,
+                              preexec_fn=lambda how=ignored: signal.signal(signal.SIGHUP, signal.SIG_IGN if how
+                                                                           else signal.SIG_DFL))
+            wait_until(process, progress.line)
+            assert ignores(process, signal.SIGHUP) == ignored
+            process.send_signal(signal.SIGHUP)
+            if ignored:
+                process.send_signal(signal.SIGTERM)
+            out, _ = process.communicate(timeout=30)
         assert process.returncode == 3, process.returncode
         assert b"interrupted" in out, out
 
@@ -159,16 +161,28 @@ def last_line(shown):
     return lines[-1].decode()
 
 
+def progress_line(t, *words):
+    """The first progress line of an endless search that shows more than 100 open states, and the seconds until then."""
+    with Progress() as progress:
+        began = time.monotonic()
+        process = t.start("check", *words, "m.dve", stderr=progress.theirs)
+        line = wait_until(process, lambda: progress.exceeds(100, "open"))
+        seconds = time.monotonic() - began
+        process.kill()
+        process.wait()
+    assert len(line) < 80, line
+    return line, seconds
+
+
 def check_progress_says_what_is_left(t):
     t.file("m.dve", ENDLESS)
     for order in ["bfs", "dfs", "random"]:
-        _, _, shown = on_terminal(t, "check", "--order", order, "--memory", "1G", "--time", "1.2", "m.dve")
-        line = last_line(shown)
-        assert re.search(r"[0-9.]+ [KMG]iB \([0-9]+ %\)", line) and re.search(r"[01] s left", line), line
-        opened = int(re.search(r"([0-9,]+) open", line)[1].replace(",", ""))
-        assert opened > 100, line
-    _, _, shown = on_terminal(t, "check", "--max-states", "4000000", "--memory", "1G", "m.dve")
-    assert " states left" in last_line(shown), shown
+        line, seconds = progress_line(t, "--order", order, "--memory", "1G", "--time", "500")
+        assert re.search(r"[0-9.]+ [KMG]iB \([0-9]+ %\)", line), line
+        assert 499 - seconds <= int(re.search(r"([0-9]+) s left", line)[1]) <= 500, line
+    line, _ = progress_line(t, "--max-states", "90000000", "--memory", "1G")
+    stored, left = (int(n.replace(",", "")) for n in re.findall(r"([0-9,]+) states", line))
+    assert " states left" in line and stored + left == 90000000, line
 
 
 def check_progress_of_searches_that_forget(t):

@@ -13,7 +13,7 @@ import subprocess
 import sys
 
 from harness import ENDLESS, MIXED, ROUND, main
-from readiness import catches, is_blocked, is_searching, wait_until
+from readiness import Progress, catches, is_blocked, wait_until
 
 
 def check_time_limit(t):
@@ -49,25 +49,32 @@ def check_time_limit_within_an_event(t):
 
 def check_interruption_within_an_event(t):
     t.file("m.pml", LONG_EVENT % "atomic")
-    process = t.start("check", "m.pml", text=True)
-    wait_until(process, lambda: is_searching(process))
-    process.send_signal(signal.SIGINT)
-    out = process.communicate(timeout=20)[0]
+    with Progress() as progress:
+        process = t.start("check", "m.pml", text=True, stderr=progress.theirs)
+        wait_until(process, progress.line)
+        process.send_signal(signal.SIGINT)
+        out = process.communicate(timeout=20)[0]
     assert process.returncode == 3 and out.startswith("inconclusive: "), out
+
+
+def share_of_the_first_search(answer, limit):
+    """Of the time that loading the model left."""
+    return answer["first_pass"]["seconds"] / (limit - answer["seconds"]["parse"] - answer["seconds"]["compile"])
 
 
 def check_a_first_search_leaves_time_for_the_second(t):
     t.file("m.dve", ENDLESS)
     for way in ["in-degree", "pseudo-root:pilot"]:
         got = t.check("--forget", way, "--time", "2", "m.dve", status=3)
-        # Without time of its own the second search would stop at its first look at the clock.
-        assert not got["first_pass"]["complete"] and got["states"]["visited"] > 10000, (way, got)
+        # The first search gets half of the time, however many states that is.
+        assert not got["first_pass"]["complete"] and got["states"]["visited"] > 0, (way, got)
+        assert share_of_the_first_search(got, 2) < 0.95, (way, got)
 
 
 def check_a_first_search_has_all_the_time_before_a_checkpoint(t):
     t.file("m.dve", ENDLESS)
     got = t.check("--forget", "in-degree", "--checkpoint", "saved", "--time", "1", "m.dve", status=3)
-    assert got["states"]["visited"] < got["first_pass"]["visited"] / 4, got
+    assert share_of_the_first_search(got, 1) >= 0.95, got
 
 
 def check_memory_limit(t):
@@ -164,10 +171,11 @@ def check_the_budget_counts_the_program_itself(t):
 def check_interrupt(t):
     t.file("m.dve", ENDLESS)
     for which in [signal.SIGINT, signal.SIGTERM]:
-        process = t.start("check", "--memory", "2G", "--json", "out.json", "m.dve")
-        wait_until(process, lambda: is_searching(process))
-        process.send_signal(which)
-        out, _ = process.communicate(timeout=30)
+        with Progress() as progress:
+            process = t.start("check", "--memory", "2G", "--json", "out.json", "m.dve", stderr=progress.theirs)
+            wait_until(process, lambda: progress.exceeds(100, "states"))
+            process.send_signal(which)
+            out, _ = process.communicate(timeout=30)
         assert process.returncode == 3, process.returncode
         assert out.startswith(b"inconclusive: ")
         answer = json.loads((t.folder / "out.json").read_text())
@@ -210,10 +218,11 @@ def check_full_disk_for_the_compiler(t):
 
 def check_killed_leaves_no_file(t):
     t.file("m.dve", ENDLESS)
-    process = t.start("check", "--memory", "1G", "--json", "out.json", "m.dve")
-    wait_until(process, lambda: is_searching(process))
-    process.kill()
-    out, _ = process.communicate(timeout=30)
+    with Progress() as progress:
+        process = t.start("check", "--memory", "1G", "--json", "out.json", "m.dve", stderr=progress.theirs)
+        wait_until(process, progress.line)
+        process.kill()
+        out, _ = process.communicate(timeout=30)
     assert b"verified" not in out and t.files() == ["m.dve"], t.files()
 
 

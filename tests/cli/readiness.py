@@ -1,6 +1,8 @@
 """Waits until a child process has reached a state, so that a signal arrives there on any machine."""
 
 import os
+import pty
+import re
 import time
 from pathlib import Path
 
@@ -35,7 +37,32 @@ def is_blocked(process):
     return status(process, "State") == "S"
 
 
-def is_searching(process):
-    """Whether it has used far more user CPU time than loading a tiny model takes, whatever the machine's load."""
-    ticks = int(Path(f"/proc/{process.pid}/stat").read_text().rpartition(")")[2].split()[11])
-    return ticks >= 0.3 * os.sysconf("SC_CLK_TCK")
+class Progress:
+    """A terminal for a child's standard error, on which a running search shows its progress line."""
+
+    def __init__(self):
+        self.ours, self.theirs = pty.openpty()
+        os.set_blocking(self.ours, False)
+        self.shown = b""
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        os.close(self.ours)
+        os.close(self.theirs)
+
+    def line(self):
+        """The last complete progress line so far, or an empty string."""
+        try:
+            self.shown += os.read(self.ours, 65536)
+        except BlockingIOError:
+            pass
+        lines = [line for line in self.shown.split(b"\r\033[K")[:-1] if b" states" in line]
+        return lines[-1].decode() if lines else ""
+
+    def exceeds(self, count, what):
+        """The last line if it shows more than `count` of `what`, such as "states" or "open"."""
+        line = self.line()
+        found = re.search(f"([0-9,]+) {what}", line)
+        return line if found and int(found[1].replace(",", "")) > count else ""

@@ -766,13 +766,22 @@ static void test_cache_full_disk(void **state) {
   assert_int_equal(empty_folder(world->cache), 1);
 }
 
+/* Sets the time of the entry with the key {number, 0}. */
+static void set_last_use(const struct world *world, uint64_t number, time_t seconds) {
+  const struct timespec times[2] = {{.tv_sec = seconds}, {.tv_sec = seconds}};
+  char name[40], path[200];
+  snprintf(name, sizeof name, "%032llx.so", (unsigned long long)number);
+  in_cache(world, name, path);
+  assert_int_equal(utimensat(AT_FDCWD, path, times, 0), 0);
+}
+
 static void test_cache_bounded(void **state) {
   struct world *world = *state;
   struct cache *cache = open_cache(world);
   char path[200];
   for (uint64_t i = 0; i < 5; i++) {
     assert_true(put(world, cache, (struct cache_key){{i, 0}}, 'a', 1000, 4000));
-    usleep(20000);
+    set_last_use(world, i, (time_t)(1000 + i));
     if (i == 2)
       assert_int_equal(got(world, cache, (struct cache_key){{0, 0}}, 1000), 'a');
   }
