@@ -5,8 +5,8 @@
 
 Every net of reference/mcc-oracle.tsv whose number of markings is known and at most --most:
 all its files of formulas and all questions that have a name, each file in one search.
-Formulas whose verdict is not known ("?") are left out, and so are those that Cairn says it
-does not answer (LTL, Liveness), which are counted. The folder is CAIRN_SHARED (default
+Formulas whose verdict is not known ("?") are left out, and so is Liveness. At most one
+LTL formula in a hundred may go unanswered. The folder is CAIRN_SHARED (default
 ../shared beside the sources); without it everything is skipped, and says so.
 """
 import concurrent.futures
@@ -68,17 +68,23 @@ def plan(args):
 def main():
     args = arguments("nets", most=2000000, timeout=600, jobs=1)
     total = {"same": 0, "differs": 0, "not answered": 0, "left out": 0}
+    ltl = 0
     with concurrent.futures.ThreadPoolExecutor(args.jobs) as pool:
         runs = list(plan(args))
         for given, (count, said) in zip(runs, pool.map(lambda r: run(args, *r), runs)):
             for key, n in count.items():
                 total[key] += n
+            if given[2].startswith("LTL"):
+                ltl += count["same"] + count["not answered"]
             for sentence in said:
                 print("FAIL %s %s: %s" % (given[0], given[2], sentence), flush=True)
             if args.verbose:
                 print(given[0], given[2], count, flush=True)
+    too_many = total["not answered"] > ltl // 100
+    if too_many:
+        print("FAIL %d of %d LTL formulas were not answered" % (total["not answered"], ltl))
     print("%(same)d passed, %(differs)d failed, %(not answered)d not answered, %(left out)d left out" % total)
-    return 1 if total["differs"] or not total["same"] else 0
+    return 1 if total["differs"] or too_many or not total["same"] else 0
 
 
 if __name__ == "__main__":
