@@ -42,7 +42,7 @@ MAY_INCLUDE = {
     "base": set(),
 }
 
-# Subfolders, lowest first: each may use those before it. "." stands for the .c files of the folder itself; without
+# Subfolders, lowest first: each may use those before it. "." stands for the modules of the folder itself; without
 # it the folder may hold only headers, which are shared by all its subfolders.
 ORDER = {
     "ir": ["model", "layout", "deps", "opt", "explain", "values", "backward"],
@@ -75,37 +75,42 @@ def module(path):
     return str(path) if front or path.suffix == ".def" else str(path.with_suffix(""))
 
 
-def group(path: Path, folder: str) -> str | None:
-    """The entry of ORDER[folder] that a file belongs to; None outside the folder and for shared headers."""
+def group(source: Path, path: Path, folder: str) -> str | None:
+    """The entry of ORDER[folder] that a file belongs to; None outside the folder and for shared headers.
+
+    A header of the folder itself is shared if it has no .c file or is the front header, named after the folder."""
     if not path.is_relative_to(folder):
         return None
     parts = path.relative_to(folder).parts
-    return parts[0] if len(parts) > 1 else "." if path.suffix == ".c" else None
+    if len(parts) > 1:
+        return parts[0]
+    is_own_header = path.stem != Path(folder).name and (source / path).with_suffix(".c").exists()
+    return "." if path.suffix == ".c" or is_own_header else None
 
 
-def out_of_order(file: Path, target: Path, how: str) -> list[str]:
+def out_of_order(source: Path, file: Path, target: Path, how: str) -> list[str]:
     found = [f"src/{file} {how}: {folder} is private" for folder, users in PRIVATE.items()
              if target.is_relative_to(folder) and not file.is_relative_to(folder) and str(file) not in users]
     for folder, order in ORDER.items():
-        own, other = group(file, folder), group(target, folder)
+        own, other = group(source, file, folder), group(source, target, folder)
         if own in order and other in order and order.index(own) < order.index(other):
             found.append(f"src/{file} {how}: {folder}/{own} is below {folder}/{other}")
     return found
 
 
-def symbol_violations(build: Path) -> list[str]:
+def symbol_violations(source: Path, build: Path) -> list[str]:
     graph = uses(objects(build)[0])
     found = [] if graph else ["the build has no modules"]
     for file, used in graph.items():
         for target, names in used.items():
-            found += out_of_order(Path(file), Path(target), f"uses {names}")
+            found += out_of_order(source, Path(file), Path(target), f"uses {names}")
     return found
 
 
 def violations(source):
     found = [f"src/{file.relative_to(source)} belongs in a subfolder: {', '.join(order)}"
              for folder, order in ORDER.items() for file in sorted((source / folder).rglob("*.c"))
-             if group(file.relative_to(source), folder) not in order]
+             if group(source, file.relative_to(source), folder) not in order]
     graph = {}
     for file, target in includes(source):
         own, other = file.parts[0], target.parts[0]
@@ -115,7 +120,7 @@ def violations(source):
             found.append(f"src/{file} includes {target}: {own} must not know {other}")
         elif other not in MAY_INCLUDE and not (source / target).exists():
             found.append(f"src/{file} includes {target}, which is not there")
-        found += out_of_order(file, target, f"includes {target}")
+        found += out_of_order(source, file, target, f"includes {target}")
         if own == other and module(file) != module(target):
             graph.setdefault(module(file), {})[module(target)] = f"includes {target.name}"
     for cycle in cycles(graph):
@@ -147,6 +152,10 @@ def selftest():
     assert tree({"ir/model/a.h": "", "ir/opt/b.c": '#include "ir/model/a.h"\n'}) == []
     upward = tree({"ir/opt/b.h": "", "ir/model/a.c": '#include "ir/opt/b.h"\n'})
     assert upward == ["src/ir/model/a.c includes ir/opt/b.h: ir/model is below ir/opt"], upward
+    header = tree({"ts/check/b.h": "", "ts/a.c": "", "ts/a.h": '#include "ts/check/b.h"\n'})
+    assert header == ["src/ts/a.h includes ts/check/b.h: ts/. is below ts/check"], header
+    assert tree({"search/reduce/reduce.c": "", "search/reduce/reduce.h": "",
+                 "search/reduce/por/a.c": '#include "search/reduce/reduce.h"\n'}) == []
     assert "subfolder" in tree({"ir/a.c": ""})[0] and "subfolder" in tree({"ir/misc/a.c": ""})[0]
     assert "private" in tree({"search/cycles/a.h": "", "search/b.c": '#include "search/cycles/a.h"\n'})[0]
     print("floors.py: selftest passed")
@@ -158,7 +167,7 @@ def main():
     root = Path(sys.argv[1] if len(sys.argv) > 1 else ".").resolve()
     found = violations(root / "src")
     if len(sys.argv) > 2:
-        found += symbol_violations(Path(sys.argv[2]))
+        found += symbol_violations(root / "src", Path(sys.argv[2]))
     for line in found:
         print(line)
     return 1 if found else 0

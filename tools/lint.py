@@ -24,7 +24,7 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from changes import WHOLE_FILE, changed_lines
+from changes import changed_lines
 
 JOBS = os.cpu_count() or 1
 # Outside src/, clang-tidy reports only on lines that are newer than this release.
@@ -115,10 +115,12 @@ def tidy_scope(root, compiled, included):
     if not scope:
         sys.exit(f"the build folder compiles no file of {root / 'src'}")
     new = changed_lines(root, EXEMPT_RELEASE)
+    if new is None:
+        print(f"clang-tidy: commit {EXEMPT_RELEASE} is unknown (a shallow clone?); skipping the files outside src/")
+        return scope
     for file in c_files(root, (".c",)) + sorted((root / "examples").rglob("*.c")):
         own = [path for path in included.all(file) if path.relative_to(root).parts[0] not in ("src", "include")]
-        lines = [{"name": path.name, "lines": [WHOLE_FILE] if new is None else new[path]}
-                 for path in own if new is None or new.get(path)]
+        lines = [{"name": path.name, "lines": new[path]} for path in own if new.get(path)]
         if lines and file in own:
             scope[file] = lines
     return scope
