@@ -243,7 +243,7 @@ def check_what_goes_backward(t):
     assert re.search("(?m)^backward +yes$", text), text
     # y is 0, 1 or 2, so is z; big has all 2 ** 16 values; R's v is 0 or 2, and Q's is 0, 1 or 2.
     words = ["exactly", "by trying up to 3 states", "exactly", "exactly", "exactly", "by trying up to 3 states",
-             "by trying up to 9 states", "by trying up to 65536 states; where", "by trying up to 2 states",
+             "by trying up to 9 states", "by trying up to 65536 states; if that", "by trying up to 2 states",
              "by trying up to 3 states"]
     shown = re.findall("(?m)^ +undone (.*)$", text)
     assert len(shown) == len(words) and all(a.startswith(b) for a, b in zip(shown, words)), shown

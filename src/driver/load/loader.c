@@ -83,10 +83,8 @@ static bool is_there(struct loaded *l, uint64_t wanted) {
   return true;
 }
 
-/* The least that a model and a search take beside the program. */
-#define LOADED_LEAST  ((uint64_t)1 << 20)
-/* The room in a budget that is raised: enough to compile a small Promela model. */
-#define LOADED_RAISED ((uint64_t)2 << 20)
+/* The room beside the program that compiling and searching a small Promela model takes. */
+#define LOADED_LEAST ((uint64_t)2 << 20)
 
 /* A budget that leaves no room for a model is raised. NULL: out of memory. */
 static struct budget *open_budget(const struct options *o) {
@@ -95,7 +93,7 @@ static struct budget *open_budget(const struct options *o) {
       budget_used_all(budget) + LOADED_LEAST <= budget_limit(budget))
     return budget;
   const uint64_t own = budget_used_all(budget), limit = budget_limit(budget);
-  const unsigned long long mib = ((own + LOADED_RAISED) >> 20) + 1;
+  const unsigned long long mib = ((own + LOADED_LEAST) >> 20) + 1;
   budget_close(budget);
   fprintf(o->messages,
           "warning: --memory %s is too small: the program itself needs %s; raised to %lluM\n",
