@@ -147,6 +147,8 @@ void attempt_judge(struct attempt *a) {
     outcome->marking = &a->marking;
   }
   outcome->reason = judge_endless(l, outcome);
+  if (outcome->reason == NULL)
+    outcome->reason = judge_fairness(l, a->system.base, outcome);
   system_judge(&a->system, plan->o, &outcome->reason);
   system_unwrap(&a->system);
   if (a->result.verdict == SEARCH_VERIFIED && outcome->reason == NULL)

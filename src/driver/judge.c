@@ -1,6 +1,9 @@
 /* judge.c - what a finished search says about its task. See judge.h. */
 #include "driver/judge.h"
 
+#include "report/cycle.h"
+#include "search/cycles/fairness.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -48,6 +51,24 @@ const char *judge_endless(const struct loaded *l, const struct outcome *outcome)
                           claim->what);
   }
   return NULL;
+}
+
+/* Fairness to fewer processes admits more runs, so only a cycle needs this second look. */
+const char *judge_fairness(const struct loaded *l, const struct ts *ts,
+                           const struct outcome *outcome) {
+  const struct search_trail *trail = &outcome->result->error.trail;
+  const enum search_fairness fairness = outcome->search->fairness;
+  const uint32_t most = FAIR_GOALS - ts->shape->n_marks;
+  struct cycle cycle;
+  if (fairness == SEARCH_UNFAIR || trail->n_cycle == 0 || fair_processes(ts->shape) <= most)
+    return NULL;
+  if (cycle_find(ts, trail, l->budget, l->arena, &cycle) && cycle.excluded_by != SEARCH_WEAK &&
+      cycle.excluded_by != fairness)
+    return NULL;
+  return arena_printf(l->arena,
+                      "--fairness covers the first %u processes, and the cycle that was found "
+                      "is unfair to a later one",
+                      most);
 }
 
 /* The faults and the property of a claim come after those of the system. */

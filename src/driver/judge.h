@@ -8,6 +8,9 @@
 
 /* Why a search that found no error says nothing about its claim, or NULL. */
 const char *judge_endless(const struct loaded *, const struct outcome *);
+/* Why a cycle that was found in this system is no counterexample, or NULL: a search that has
+ * started again with more process slots may have no goals left for the last ones. */
+const char *judge_fairness(const struct loaded *, const struct ts *, const struct outcome *);
 /* True, after a note, if the search has to be repeated without merging. */
 bool judge_merging(const struct loaded *, const struct search_options *,
                    const struct search_result *);

@@ -220,5 +220,19 @@ def check_a_blocked_step_in_an_inline_shows_the_arguments(t):
         ("sem[0] > 0", "sem[0] > 0, is 0"), ("1 < sem[1]", "1 < sem[1], is 0")], waits
 
 
+def check_a_cycle_must_be_fair_to_processes_beyond_the_limit(t):
+    """The search starts again with more slots than there are goals."""
+    t.file("m.pml", "byte n; bit g; ltl p { <> g } active proctype S() { run W(); do :: skip od }\n"
+           "proctype W() { if :: n < K -> n++; run W(); end: g == 2 :: else -> g = G fi }")
+    for fairness in "weak", "strong":
+        words = ["m.pml", "--claim", "p", "--fairness", fairness]
+        t.check(*words, "-D", "K=40", "-D", "G=1")
+        t.check(*words, "-D", "K=40", "-D", "G=0", status=1)
+        t.run("trail", "m.pml", "m.trail")
+        (t.folder / "m.trail").unlink()
+        assert "unfair to a later one" in t.run("check", *words, "-D", "K=70", "-D", "G=1", status=3).stdout
+        assert t.files() == ["m.pml"]
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

@@ -322,7 +322,10 @@ struct fair *fair_open(struct worker *w, enum search_fairness kind) {
     fair_close(f);
     return NULL;
   }
-  for (uint32_t c = 0; c < shape->n_components; c++)
-    f->bit[c] = movers_is_process(shape, c) ? (uint8_t)(f->n_marks + f->n_processes++) : NO_BIT;
+  for (uint32_t c = 0; c < shape->n_components; c++) {
+    const bool has_goal =
+        movers_is_process(shape, c) && f->n_marks + f->n_processes < FAIR_GOALS;
+    f->bit[c] = has_goal ? (uint8_t)(f->n_marks + f->n_processes++) : NO_BIT;
+  }
   return f;
 }

@@ -17,7 +17,7 @@ struct fair;
 /* The processes of a shape that fairness is about. */
 uint32_t fair_processes(const struct ts_shape *);
 
-/* NULL if memory ran out. There must be room for all goals. */
+/* NULL if memory ran out. Processes for which no goal is left are not treated fairly. */
 struct fair *fair_open(struct worker *, enum search_fairness);
 void fair_close(struct fair *);
 
