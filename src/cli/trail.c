@@ -86,10 +86,9 @@ static bool take_options(struct show *s) {
                          o->operand[1], word);
   }
   loaded_read_how(&s->loaded, &s->asked);
-  if (s->file.claim != NULL) {
-    s->loaded.how.acceptance = strcmp(s->file.claim, "acceptance") == 0;
-    s->loaded.how.progress = strcmp(s->file.claim, "progress") == 0;
-  }
+  const char *claim = s->file.claim == NULL ? "" : s->file.claim;
+  s->loaded.how.acceptance = s->file.acceptance || strcmp(claim, "acceptance") == 0;
+  s->loaded.how.progress = s->file.progress || strcmp(claim, "progress") == 0;
   return true;
 }
 
@@ -125,19 +124,22 @@ static bool load_asked(struct show *s) {
 }
 
 /* A trail's invariants may name what only another model has: then it is that
- * model's trail, and no mistake of this one. */
+ * model's trail, and no mistake of this one. But the hash covers them before any formula or
+ * automaton, so with these they are read as the search read them. */
 static bool load_model(struct show *s) {
   struct loaded *l = &s->loaded;
   l->how.unrevised = s->file.merging == TS_MERGE_LEGACY;
   l->how.asked = s->file.invariant;
   l->how.n_asked = s->file.n_invariants;
-  if (!loaded_parse(l, NULL, 0))
+  const bool has_claims = l->how.n_formulas + l->how.n_claims > 0;
+  const uint32_t n_read = has_claims ? s->file.n_invariants : 0;
+  if (!loaded_parse(l, s->file.invariant, n_read))
     return false;
   if (!loaded_is_compiled(l))
     return load_asked(s);
   struct diag *quiet = diag_open(l->arena);
   bool same = true;
-  for (uint32_t i = 0; same && i < s->file.n_invariants; i++) {
+  for (uint32_t i = n_read; same && i < s->file.n_invariants; i++) {
     const char *text = s->file.invariant[i];
     same = language_add_invariant(
         l->language, l->model, quiet,

@@ -33,9 +33,13 @@ static bool has_fairness(const struct trailfile *trail) {
   return trail->fairness != SEARCH_UNFAIR && trail->error.trail.n_cycle > 0;
 }
 
+static bool needs_new_lines(const struct trailfile *trail) {
+  return has_fairness(trail) || trail->acceptance || trail->progress;
+}
+
 void trailfile_write_head(FILE *out, const struct trailfile *trail) {
   const bool is_new = (trail->merges || trail->is_revised) && trail->merging != TS_MERGE_LEGACY;
-  fprintf(out, "cairn trail %d\nmodel %016llx ", is_new || has_fairness(trail) ? 4 : 3,
+  fprintf(out, "cairn trail %d\nmodel %016llx ", is_new || needs_new_lines(trail) ? 4 : 3,
           (unsigned long long)trail->model_hash);
   write_escaped(out, trail->model);
   fputc('\n', out);
@@ -48,10 +52,14 @@ void trailfile_write(FILE *out, const struct trailfile *trail) {
   write_texts(out, "invariant ", trail->invariant, trail->n_invariants);
   if (trail->places > 0)
     fprintf(out, "places %u\n", trail->places);
-  if (trail->merging == TS_MERGE_LEGACY && has_fairness(trail))
+  if (trail->merging == TS_MERGE_LEGACY && needs_new_lines(trail))
     fputs("legacy\n", out);
   if (trail->merges)
     fputs(trail->merging == TS_MERGE_FAIR ? "merge fair\n" : "merge\n", out);
+  if (trail->acceptance)
+    fputs("labels acceptance\n", out);
+  if (trail->progress)
+    fputs("labels progress\n", out);
   if (trail->claim != NULL)
     write_texts(out, "claim ", &trail->claim, 1);
   if (trail->general)
@@ -247,7 +255,7 @@ static bool read_places(struct reader *r, uint32_t *places) {
   return finish_line(r) && next_line(r, "'initial'");
 }
 
-/* Present only where a search that an earlier release began has found a fair cycle. */
+/* Present only where a search that an earlier release began needs format 4. */
 static bool read_legacy(struct reader *r, struct trailfile *trail) {
   if (trail->format < 4 || !take_word(r, "legacy"))
     return true;
@@ -261,6 +269,11 @@ static bool read_merge(struct reader *r, struct trailfile *trail) {
   if (trail->merges && trail->merging == TS_MERGE_USUAL && take_word(r, " fair"))
     trail->merging = TS_MERGE_FAIR;
   return !trail->merges || (finish_line(r) && next_line(r, "'initial'"));
+}
+
+static bool read_labels(struct reader *r, const char *line, bool *is_there) {
+  *is_there = take_word(r, line);
+  return !*is_there || (finish_line(r) && next_line(r, "'initial'"));
 }
 
 /* Present only where a claim ran beside the model. */
@@ -361,7 +374,9 @@ bool trailfile_read(struct arena *arena, struct diag *diag, const struct source 
   struct reader r = {.arena = arena, .diag = diag, .source = source};
   *trail = (struct trailfile){0};
   if (!read_head(&r, trail) || !read_meaning(&r, trail) || !read_places(&r, &trail->places) ||
-      !read_legacy(&r, trail) || !read_merge(&r, trail) || !read_claim(&r, trail) ||
+      !read_legacy(&r, trail) || !read_merge(&r, trail) ||
+      !read_labels(&r, "labels acceptance", &trail->acceptance) ||
+      !read_labels(&r, "labels progress", &trail->progress) || !read_claim(&r, trail) ||
       !read_fairness(&r, trail) || !read_events(&r, &trail->error.trail) ||
       !read_error(&r, &trail->error))
     return false;

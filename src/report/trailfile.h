@@ -10,6 +10,7 @@
  *                                    did not find out by itself
  *   legacy                           read the model as in version 3
  *   merge [fair]                     statements of the model were merged, if they were
+ *   labels acceptance                or progress, or both lines: these were checked as well
  *   claim NAME                       the claim that ran beside the model, if one did
  *   general                          its automaton with several marks, if it was that
  *   fairness weak                    or strong, if the search for this cycle assumed it
@@ -48,6 +49,7 @@ struct trailfile {
   uint32_t places;               /* as of struct ts_shape */
   bool merges;                   /* statements are merged */
   enum ts_merging merging;       /* by this rule */
+  bool acceptance, progress; /* labels that were checked beside the claim, if that matters */
   bool is_revised;           /* for writing: the model means something else under format 3 */
   struct search_error error; /* with the trail; its events live in the arena */
 };

@@ -140,5 +140,25 @@ def check_junit_replaces_no_other_file(t):
     assert len(junit(t)) == 1
 
 
+def check_a_trail_replays_with_an_invariant_and_a_formula(t):
+    t.file("a.hoa", 'HOA: v1 States: 1 Start: 0 AP: 1 "x < 9" Acceptance: 1 Inf(0) --BODY-- State: 0 {0} [0] 0 --END--')
+    for model in t.file("m.pml", SMALL), t.file("m.dve", ROUND):
+        for claim in ["--ltl", "<> [] (x == 1)"], ["--ltl", "[] (x < 9)"], ["--claim", "a.hoa"]:
+            answer = t.check(model, "--invariant", "x < 2", *claim, status=1)
+            for trail in {c["trail"] for c in answer["claims"]} - {None}:
+                t.run("trail", model, trail)
+
+
+def check_a_trail_replays_where_labels_were_checked_too(t):
+    """Statements are not merged across a label that is checked."""
+    t.file("m.pml", "byte g; ltl low { [] (g < 2) }\n"
+           "active proctype P() { byte x; g = 1; accept: x++; x++; progress: x++; g = 2; assert(x == 0) }")
+    for labels in "acceptance", "progress", "acceptance,progress":
+        for words in ["--plan-after", "1"], ["--reduce", "merge"]:
+            for more in ["--property", "safety," + labels], ["--property", labels, "--ltl", "<> [] (g == 0)"]:
+                for trail in {c["trail"] for c in t.check("m.pml", *words, *more, status=1)["claims"]} - {None}:
+                    t.run("trail", "m.pml", trail)
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

@@ -113,6 +113,14 @@ static bool is_kept(const char *path) {
   return stat(path, &info) == 0 && S_ISREG(info.st_mode);
 }
 
+/* Labels that are checked stop merging, and with --spin a claim counts as a process. */
+static void note_labels(const struct loaded *l, struct trailfile *trail) {
+  const char *claim = trail->claim == NULL ? "" : trail->claim;
+  trail->acceptance = l->how.acceptance && trail->merges && strcmp(claim, "acceptance") != 0;
+  trail->progress =
+      l->how.progress && (trail->merges || l->how.as_spin) && strcmp(claim, "progress") != 0;
+}
+
 /* A trail that cannot be written leaves the verdict as it is. */
 void outputs_write_trail(const struct plan *plan, const struct loaded *l, struct rerun *rerun,
                          struct outcome *outcome) {
@@ -133,6 +141,7 @@ void outputs_write_trail(const struct plan *plan, const struct loaded *l, struct
       .merging = l->merging,
       .error = outcome->result->error};
   struct outfile out;
+  note_labels(l, &trail);
   rerun_choose(rerun, &trail);
   if (!may_write_trail(plan->loaded, rerun))
     return;
