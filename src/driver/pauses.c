@@ -1,7 +1,7 @@
 /* pauses.c - the main search of a task, and what runs during its pauses.
  *
- * The main search pauses whenever its work has doubled. Then a probe looks for a deep error of
- * the same task, and the other tasks get a turn. Probes and turns start afresh and give their
+ * The main search pauses whenever its work has doubled. Then probes look for a deep error of
+ * each open task, and the other tasks get a turn. Probes and turns start afresh and give their
  * memory back, so the main search loses nothing but time. Their allowances grow geometrically,
  * which bounds that loss: a tenth of the work for probes, a third for turns.
  *
@@ -100,13 +100,21 @@ static bool gets_turn(const struct pauses *p, uint32_t task) {
   return task != p->task && job_is_open(p->job, task) && !is_stopping(p->job);
 }
 
-static void probe(const struct pauses *p, uint64_t work) {
-  struct job_effort *effort = &p->job->task[p->task].effort;
+static void probe(const struct pauses *p, uint32_t task, uint64_t work) {
+  struct job_effort *effort = &p->job->task[task].effort;
   const uint64_t all = (effort->first + work) / PROBE_PART;
   if (!stages_may_probe(p->job->plan) || all <= effort->probed || is_stopping(p->job))
     return;
-  effort->probed += search_inner(p->job, p->task, PLAN_PROBE, all - effort->probed, 0);
+  effort->probed += search_inner(p->job, task, PLAN_PROBE, all - effort->probed, 0);
   effort->probes++;
+}
+
+/* The open tasks divide what the work of the main search allows. */
+static void probe_all(const struct pauses *p, uint64_t work) {
+  const uint32_t open = job_count_open(p->job);
+  for (uint32_t i = 0; i < p->job->plan->n_tasks; i++)
+    if (open > 0 && job_is_open(p->job, i))
+      probe(p, i, work / open);
 }
 
 static void give_turns(const struct pauses *p, uint64_t work) {
@@ -141,7 +149,7 @@ static void work_in_pause(struct pauses *p, const struct search_figures *figures
   if (work >= effort->pause) {
     effort->pause = work + (wait > 0 ? wait : effort->first + work);
     if (wait == 0)
-      probe(p, work);
+      probe_all(p, work);
     if (wait == 0 && job_is_open(p->job, p->task))
       give_turns(p, work);
   }

@@ -127,12 +127,16 @@ bool stages_may_probe(const struct plan *p) {
   return p->is_automatic && !gives_any(p->o, prevents, sizeof prevents / sizeof *prevents);
 }
 
-/* A search for cycles is depth-first already, so its probes never take the usual order. */
+/* A search for cycles is depth-first already, so its probes never take the usual order.
+ * Partial order reduction can follow one process for as long as its states are new, and so bury
+ * an error of another. Random probes therefore do without it. */
 void stages_make_probe(struct search_options *search, uint64_t n) {
   static const enum search_siblings siblings[] = {SEARCH_AS_FIRED, SEARCH_REVERSED,
                                                   SEARCH_SHUFFLED};
   search->order.kind = frontier_by_name("dfs");
   search->order.siblings = siblings[search->engine == NULL ? n % 3 : 1 + n % 2];
+  if (search->order.siblings == SEARCH_SHUFFLED)
+    search->reduce.kind = NULL;
   search->store.moves = search->store.allow_lossy = false;
   search->store.move_after = 0;
   search->seed += n;

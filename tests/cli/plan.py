@@ -200,5 +200,23 @@ def check_every_limit_has_advice(t):
         assert "\nadvice      try " + advice in t.run("check", "m.pml", *words, status=3).stdout, words
 
 
+def check_a_waiting_property_gets_probes(t):
+    t.file("m.pml", DEEP.replace("assert(sum < 0)", "skip") + "ltl low { [] (n < 20) }")
+    done = t.run("check", "m.pml", "--plan", "auto", "--plan-after", "1000", "--max-states", "50000", "--json", "-",
+                 status=1)
+    safety, low = json.loads(done.stdout)["claims"]
+    assert (safety["verdict"], low["verdict"], low["stage"]) == ("inconclusive", "violated", "probe")
+    assert "the search goes on for 1 more property" in done.stderr
+
+
+def check_a_probe_finds_what_reduction_buries(t):
+    t.file("m.pml", "byte g; active [3] proctype A() { int l; do :: l++ od } active proctype C() { g < 200 }\n"
+           "active proctype B() { do :: g < 30 -> g++ :: else -> break od; assert(g < 30) }")
+    bound = ["--max-states", "300000"]
+    t.check("m.pml", "--reduce", "auto", *bound, status=3)
+    answer = t.check("m.pml", "--plan", "auto", "--plan-after", "10000", *bound, status=1)
+    assert answer["plan"]["stage"] == "probe" and answer["error"]["length"] == 62
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))
