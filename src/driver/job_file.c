@@ -35,9 +35,12 @@ static void put_search(const struct job *job, const struct attempt *a, struct si
 void job_file_put(void *context, struct sink *sink) {
   struct job *job = context;
   const double before = job->totals.seconds;
+  const bool is_unmerged = job->is_unmerged; /* perhaps only since the saved search began */
   job->totals.seconds += clock_now() - job->began;
+  job->is_unmerged &= !(job->outer->variant->key.reductions & IR_MERGE);
   pass_effort(job, sink);
   job->totals.seconds = before;
+  job->is_unmerged = is_unmerged;
   for (uint32_t rank = 0; rank < job->n_done; rank++)
     for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
       struct attempt *a = job->task[i].attempt;

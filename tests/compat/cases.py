@@ -91,6 +91,7 @@ for model in ["workers", "atomic", "spinning"]:
 TRAILS["workers-auto-strong"] = f"workers.pml --reduce auto {FAILS} --fairness strong"
 CHECKPOINTS["implied-safety"] = "workers.pml --ltl '<> (a == 0)' --reduce merge"
 CHECKPOINTS["workers-auto-strong"] = f"workers.pml --reduce auto {HOLDS} --fairness strong"
+CHECKPOINTS["planned"] = "workers.pml --plan auto --plan-after 20 --ltl '<> (a == 0)' --ltl '[] (a < 4)'"
 
 # Commands whose JSON keys and value types are recorded.
 JSON = [
