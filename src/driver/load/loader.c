@@ -84,7 +84,9 @@ static bool is_there(struct loaded *l, uint64_t wanted) {
 }
 
 /* The room beside the program that compiling and searching a small Promela model takes. */
-#define LOADED_LEAST ((uint64_t)2 << 20)
+#define LOADED_LEAST  ((uint64_t)1280 << 10)
+/* The room in a budget that is raised. */
+#define LOADED_RAISED ((uint64_t)2 << 20)
 
 /* A budget that leaves no room for a model is raised. NULL: out of memory. */
 static struct budget *open_budget(const struct options *o) {
@@ -93,7 +95,7 @@ static struct budget *open_budget(const struct options *o) {
       budget_used_all(budget) + LOADED_LEAST <= budget_limit(budget))
     return budget;
   const uint64_t own = budget_used_all(budget), limit = budget_limit(budget);
-  const unsigned long long mib = ((own + LOADED_LEAST) >> 20) + 1;
+  const unsigned long long mib = ((own + LOADED_RAISED) >> 20) + 1;
   budget_close(budget);
   fprintf(o->messages,
           "warning: --memory %s is too small: the program itself needs %s; raised to %lluM\n",
