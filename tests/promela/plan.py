@@ -53,10 +53,18 @@ def compare(args, row, seen):
     return wrong
 
 
+def models():
+    """Those too large to count come last, as if they had a billion states."""
+    counted = read_table("promela-unreduced.tsv")
+    known = {row["file"] for row in counted}
+    others = {row["file"]: row["defs"] for row in read_table("promela-spin.tsv") if row["file"] not in known}
+    return counted + [{"file": file, "defines": defines, "states": 10 ** 9} for file, defines in others.items()]
+
+
 def main():
     args = arguments("models", least=0, most=10 ** 12, after="100000", timeout=60.0)
     passed, failed, seen = 0, 0, collections.Counter()
-    for row in read_table("promela-unreduced.tsv"):
+    for row in models():
         if not args.least <= int(row["states"]) <= args.most or not any(m in row["file"] for m in args.models or [""]):
             continue
         wrong = compare(args, row, seen)

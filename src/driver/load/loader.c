@@ -84,7 +84,7 @@ static bool is_there(struct loaded *l, uint64_t wanted) {
 }
 
 /* The room beside the program that compiling and searching a small Promela model takes. */
-#define LOADED_LEAST  ((uint64_t)1280 << 10)
+#define LOADED_LEAST  ((uint64_t)1 << 20)
 /* The room in a budget that is raised. */
 #define LOADED_RAISED ((uint64_t)2 << 20)
 

@@ -26,7 +26,7 @@ static pthread_mutex_t instant_mutex = PTHREAD_MUTEX_INITIALIZER;
 
 /* What libtcc takes while it compiles: measured, half a MiB and four bytes per
  * byte of text. */
-#define INSTANT_BASE_BYTES  ((size_t)768 << 10)
+#define INSTANT_BASE_BYTES  ((size_t)512 << 10)
 #define INSTANT_TEXT_FACTOR 6
 
 /* Generated texts from this length on take long enough to be worth a thread (apart.h). */
