@@ -198,8 +198,9 @@ static STEP_APART void arrange(struct worker *w, struct rows *rows, uint32_t fro
     for (uint32_t i = from, k = n; i + 1 < k; i++, k--)
       rows_swap(rows, i, k - 1, w->walk.rows);
   else
-    for (uint32_t i = from; i + 1 < n; i++)
-      rows_swap(rows, i, i + (uint32_t)(bits_next_random(&random) % (n - i)), w->walk.rows);
+    for (uint32_t left = n - from; left > 1; left--)
+      rows_swap(rows, n - left, n - left + (uint32_t)(bits_next_random(&random) % left),
+                w->walk.rows);
 }
 
 bool step_fire(struct worker *w, struct open *open) {
