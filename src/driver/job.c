@@ -125,6 +125,12 @@ static bool show_progress(void *context, const struct search_figures *figures) {
   return !job->host_stops && !clock_stop_requested();
 }
 
+static void stop_compiler(void *job) {
+  for (struct variant *v = &((struct job *)job)->variants.first; v != NULL; v = v->next)
+    if (v->loaded->native != NULL)
+      native_retire(v->loaded->native);
+}
+
 static void choose_methods(struct job *job, const struct job_request *request,
                            struct attempt *a) {
   struct plan *plan = job->plan;
@@ -135,6 +141,7 @@ static void choose_methods(struct job *job, const struct job_request *request,
   search->store.move_after = plan->o->value[OPTION_MOVE_AFTER].number;
   search->seed = plan->o->value[OPTION_SEED].number;
   search->progress = show_progress;
+  search->stop_compiler = stop_compiler;
   search->context = job;
   search->pause = request->pause;
   if (a->stage != PLAN_FIRST && job_reduces(job, request->task)) {
@@ -344,6 +351,8 @@ static bool is_decisive(const struct job_request *request, const struct attempt 
   const struct search_result *r = &a->result;
   if (r->limit == SEARCH_NO_LIMIT || r->limit == SEARCH_ANSWERED)
     return true;
+  if (r->limit == SEARCH_MAX_STATES && r->figures.stored > a->search.limit.states)
+    return true; /* resumed with a smaller limit */
   if (r->error.kind != SEARCH_NO_ERROR)
     return !a->search.keep_going || !request->is_tentative ||
            (r->limit == SEARCH_TIME && request->stage == PLAN_FIRST) ||

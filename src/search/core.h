@@ -42,7 +42,7 @@ struct search_moving {
   uint64_t at;                      /* that many states force a migration */
   uint64_t look;                    /* that many states: search_move_if_due() is called */
   const struct store_kind *refused; /* an attempt to migrate to this one failed */
-  uint32_t waits;                   /* for the compiler's memory, so far */
+  bool stopped_compiler;            /* to get its memory */
   struct search_trend trend[2];     /* at two earlier looks, the older first */
   bool is_moving;
   bool estimated;      /* what other stores would take, or it was tried */

@@ -179,6 +179,8 @@ struct search_options {
   /* Called about ten times per second, with the figures so far; may be NULL.
    * False asks to stop (SEARCH_INTERRUPTED). */
   bool (*progress)(void *context, const struct search_figures *);
+  /* Ends the work of the system's compiler, whose memory the search needs; may be NULL. */
+  void (*stop_compiler)(void *context);
   void *context;
   /* Called with each state that was just stored; may be NULL. False: has seen enough
    * (SEARCH_ANSWERED). */

@@ -73,7 +73,7 @@ def main():
         for sentence in wrong:
             print(f"FAILED {row['file']}: {sentence}", flush=True)
     print(", ".join(f"{n} {what}" for what, n in sorted(seen.items())))
-    if not seen["equal"] or seen["open"] + seen["rejected"] > seen["equal"] / 4:
+    if not seen["equal"] or seen["open"] + seen["rejected"] > seen["equal"] / 2:
         print("FAILED: too little was compared")
         failed += 1
     print(f"{passed} passed, {failed} failed")

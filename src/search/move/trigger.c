@@ -6,20 +6,20 @@
  *
  * Equal runs migrate at the same state. Memory is examined at fixed numbers of stored states
  * and judged by budget_left_nominal(). If the system's compiler holds memory that the search is
- * about to need, the search waits for it.
+ * about to need, the search waits a moment and then has it stopped.
  */
 #include "search/move/estimate.h"
 
 #include <time.h>
 
 enum {
-  TRIGGER_NEAR = 16,   /* the margin is this fraction of the budget, */
-  TRIGGER_LAST = 64,   /* or this one before the first lossy store */
-  TRIGGER_WORTH = 8,   /* a store below this fraction of the budget does not migrate */
-  TRIGGER_COPY = 4,    /* this fraction of the index is added to the margin for a copy */
-  TRIGGER_TREND = 32,  /* the trend is noted when the store has grown by this fraction */
-  TRIGGER_REST = 6,    /* the store still has room for this fraction of its states */
-  TRIGGER_WAITS = 6000 /* per search */
+  TRIGGER_NEAR = 16,  /* the margin is this fraction of the budget, */
+  TRIGGER_LAST = 64,  /* or this one before the first lossy store */
+  TRIGGER_WORTH = 8,  /* a store below this fraction of the budget does not migrate */
+  TRIGGER_COPY = 4,   /* this fraction of the index is added to the margin for a copy */
+  TRIGGER_TREND = 32, /* the trend is noted when the store has grown by this fraction */
+  TRIGGER_REST = 6,   /* the store still has room for this fraction of its states */
+  TRIGGER_WAITS = 200 /* before the compiler is stopped */
 };
 
 /* A running compiler claims more BUDGET_CODE than this; the code of a model takes far less. */
@@ -27,12 +27,16 @@ static const uint64_t TRIGGER_COMPILER = UINT64_C(128) << 20;
 static const struct timespec TRIGGER_WAIT = {.tv_nsec = 5000000};
 
 static void await_memory(struct search *s, uint64_t bytes) {
-  while (budget_left(s->budget) <= bytes &&
-         budget_used(s->budget, BUDGET_CODE) > TRIGGER_COMPILER && !s->stop &&
-         s->worker->clock.ending == SEARCH_NO_LIMIT && s->moving.waits < TRIGGER_WAITS) {
-    s->moving.waits++;
+  for (uint32_t waits = 0; budget_left(s->budget) <= bytes &&
+                           budget_used(s->budget, BUDGET_CODE) > TRIGGER_COMPILER && !s->stop &&
+                           s->worker->clock.ending == SEARCH_NO_LIMIT &&
+                           s->options->stop_compiler != NULL && !s->moving.stopped_compiler;
+       waits++) {
     nanosleep(&TRIGGER_WAIT, NULL);
     worker_check_limits(s->worker);
+    s->moving.stopped_compiler = waits == TRIGGER_WAITS;
+    if (s->moving.stopped_compiler)
+      s->options->stop_compiler(s->options->context);
   }
 }
 
