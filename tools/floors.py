@@ -51,7 +51,7 @@ ORDER = {
     "ts": [".", "product", "describe", "check"],
 }
 # Folders that only these files may use from outside.
-PRIVATE = {"search/cycles": {"search/engine.c", "driver/plan.c"}}
+PRIVATE = {"search/cycles": {"search/engine.c", "driver/plan.c", "driver/judge.c"}}
 
 INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*"([^"]+)"', re.MULTILINE)
 

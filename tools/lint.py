@@ -27,8 +27,6 @@ from pathlib import Path
 from changes import changed_lines
 
 JOBS = os.cpu_count() or 1
-# Outside src/, clang-tidy reports only on lines that are newer than this release.
-EXEMPT_RELEASE = "c9a53667"
 
 
 def c_files(root, kinds=(".c", ".h")):
@@ -114,9 +112,11 @@ def tidy_scope(root, compiled, included):
     scope = {file: [] for file in compiled if root / "src" in file.parents}
     if not scope:
         sys.exit(f"the build folder compiles no file of {root / 'src'}")
-    new = changed_lines(root, EXEMPT_RELEASE)
+    # Outside src/, clang-tidy reports only on lines that are newer than this release.
+    exempt = (root / ".ci/tidy-exempt").read_text().strip()
+    new = changed_lines(root, exempt)
     if new is None:
-        print(f"clang-tidy: commit {EXEMPT_RELEASE} is unknown (a shallow clone?); skipping the files outside src/")
+        print(f"clang-tidy: commit {exempt} is unknown (a shallow clone?); skipping the files outside src/")
         return scope
     for file in c_files(root, (".c",)) + sorted((root / "examples").rglob("*.c")):
         own = [path for path in included.all(file) if path.relative_to(root).parts[0] not in ("src", "include")]

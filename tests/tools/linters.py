@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The linters find faults planted in a scratch repository, and check everything when its history is unknown."""
+"""The linters find faults planted in a scratch repository, and check all of src/ when its history is unknown."""
 
 import json
 import os
@@ -30,6 +30,7 @@ def expect(status, text, tool, *words):
 
 
 def check_tidy():
+    write(".ci/tidy-exempt", commit())
     files = {"src/a.c": '#include "a.h"\n' + GOOD, "src/a.h": "\n", "src/b.c": GOOD, "tests/t.c": GOOD}
     for name, text in files.items():
         write(name, text)
@@ -49,6 +50,8 @@ def check_tidy():
     expect(1, "tests/unbuilt.c:", "lint.py", "tidy")
     write(".ci/tidy-base", "1" * 40)
     expect(1, "4 of 4 files", "lint.py", "tidy")
+    write(".ci/tidy-exempt", "1" * 40)
+    expect(0, "skipping the files outside src/", "lint.py", "tidy")
 
 
 def check_python():
