@@ -291,26 +291,20 @@ static void test_no_pilot_too_late(void **state) {
 
 static const uint64_t COMPILER_BYTES = 129 << 20;
 
-/* Ends the pretended compiler once the search stands still. */
-static bool end_compiler(void *context, const struct search_figures *figures) {
-  uint64_t *stored = context;
-  if (*stored == figures->stored && budget_used(world.budget, BUDGET_CODE) > 0)
-    budget_return(world.budget, BUDGET_CODE, COMPILER_BYTES);
-  *stored = figures->stored;
-  return true;
+static void end_compiler(void *context) {
+  (void)context;
+  budget_return(world.budget, BUDGET_CODE, COMPILER_BYTES);
 }
 
-/* Memory that the system's compiler holds is waited for, and causes no migration. */
+/* A compiler that holds memory which the search needs is stopped, and causes no migration. */
 static void test_waits_for_the_compiler(void **state) {
   struct search_options options = options_of("bfs", false, true);
   struct search_result result;
-  uint64_t stored = 0;
   (void)state;
   make_world(0, 0, 0, MANY);
   world.memory.refuse_at = 0;
   options.store.move_after = 0;
-  options.progress = end_compiler;
-  options.context = &stored;
+  options.stop_compiler = end_compiler;
   world.budget = budget_open(0);
   const uint64_t base = budget_used_all(world.budget);
   budget_close(world.budget);

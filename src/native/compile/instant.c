@@ -211,7 +211,7 @@ bool instant_build(const struct unit *unit, struct budget *budget, struct instan
     reason_limit(why, "the memory budget has no room to compile the model");
     return false;
   }
-  bool room = can_have(2 * needed);
+  bool room = can_have(2 * (needed + INSTANT_BASE_BYTES));
   bool done = room && build(unit, budget, out, why);
   if (!room)
     reason_limit(why, "the system gives no more memory to compile the model");
