@@ -35,6 +35,7 @@ version_flag = '-DCAIRN_VERSION="' + meson.project_version() + '"'
 
 # One static library per layer, lowest first.
 subdir('src/base')
+subdir('src/transport')
 subdir('src/ts')
 subdir('src/store')
 subdir('src/search')
@@ -49,7 +50,7 @@ subdir('src/driver')
 subdir('src/bench')
 subdir('src/cli')
 driver_parts = [driver_lib, options_lib, report_lib, lang_lib, foreign_lib, native_lib, net_lib, ir_lib,
-  search_lib, store_lib, ts_lib, base_lib]
+  search_lib, store_lib, ts_lib, transport_lib, base_lib]
 program_parts = [cli_lib, bench_lib] + driver_parts
 
 # Here and not in a folder, so that it is build/cairn.

@@ -23,7 +23,7 @@ from pathlib import Path
 from cycles import objects, uses
 from digraph import cycles
 
-BELOW_DRIVER = {"options", "report", "search", "store", "lang", "native", "ir", "net", "ts", "base"}
+BELOW_DRIVER = {"options", "report", "search", "store", "lang", "native", "ir", "net", "ts", "transport", "base"}
 MAY_INCLUDE = {
     "cli": {"bench", "driver"} | BELOW_DRIVER,
     "bench": {"driver", "options", "report", "search", "lang", "base"},
@@ -31,7 +31,7 @@ MAY_INCLUDE = {
     "driver": BELOW_DRIVER,
     "options": {"search", "store", "base"},
     "report": {"search", "ts", "base"},
-    "search": {"store", "ts", "base"},
+    "search": {"store", "ts", "transport", "base"},
     "store": {"ts", "base"},
     "native": {"ir", "ts", "base"},
     "foreign": {"native", "ts", "base"},
@@ -39,6 +39,7 @@ MAY_INCLUDE = {
     "ir": {"ts", "base"},
     "net": {"ts", "base"},
     "ts": {"base"},
+    "transport": {"base"},
     "base": set(),
 }
 

@@ -30,6 +30,7 @@
 #define BUDGET_NOMINAL_PROGRAM (UINT64_C(6) << 20)
 
 struct budget {
+  struct budget *whole; /* of a share; else NULL */
   uint64_t limit;
   uint64_t own; /* what the process occupied at the start */
   size_t page;
@@ -55,6 +56,16 @@ struct budget *budget_open(uint64_t limit) {
   budget->page = (size_t)sysconf(_SC_PAGESIZE);
   atomic_init(&budget->all, own);
   atomic_init(&budget->used[BUDGET_OTHER], own);
+  return budget;
+}
+
+struct budget *budget_share(struct budget *whole, uint64_t limit) {
+  struct budget *budget = calloc(1, sizeof *budget);
+  if (budget == NULL)
+    return NULL;
+  budget->whole = whole;
+  budget->limit = limit;
+  budget->page = whole->page;
   return budget;
 }
 
@@ -86,7 +97,7 @@ uint64_t budget_left(const struct budget *budget) {
 }
 
 uint64_t budget_left_nominal(const struct budget *budget) {
-  uint64_t used = BUDGET_NOMINAL_PROGRAM;
+  uint64_t used = budget->whole == NULL ? BUDGET_NOMINAL_PROGRAM : 0;
   for (enum budget_purpose purpose = 0; purpose < BUDGET_PURPOSES; purpose++)
     used += purpose == BUDGET_CODE ? 0 : budget_used(budget, purpose);
   used -= budget->own;
@@ -127,7 +138,7 @@ bool budget_fail_once(struct budget *budget, uint64_t n) {
   return atomic_exchange_explicit(&budget->fail, n, memory_order_relaxed) != 0;
 }
 
-bool budget_claim(struct budget *budget, enum budget_purpose purpose, uint64_t bytes) {
+static bool charge(struct budget *budget, enum budget_purpose purpose, uint64_t bytes) {
   if (struck(budget))
     return false;
   uint64_t all = atomic_load_explicit(&budget->all, memory_order_relaxed);
@@ -140,10 +151,25 @@ bool budget_claim(struct budget *budget, enum budget_purpose purpose, uint64_t b
   return true;
 }
 
-void budget_return(struct budget *budget, enum budget_purpose purpose, uint64_t bytes) {
+static void refund(struct budget *budget, enum budget_purpose purpose, uint64_t bytes) {
   assert(budget_used(budget, purpose) >= bytes);
   atomic_fetch_sub_explicit(&budget->used[purpose], bytes, memory_order_relaxed);
   atomic_fetch_sub_explicit(&budget->all, bytes, memory_order_relaxed);
+}
+
+bool budget_claim(struct budget *budget, enum budget_purpose purpose, uint64_t bytes) {
+  for (struct budget *at = budget; at != NULL; at = at->whole)
+    if (!charge(at, purpose, bytes)) {
+      for (; budget != at; budget = budget->whole)
+        refund(budget, purpose, bytes);
+      return false;
+    }
+  return true;
+}
+
+void budget_return(struct budget *budget, enum budget_purpose purpose, uint64_t bytes) {
+  for (; budget != NULL; budget = budget->whole)
+    refund(budget, purpose, bytes);
 }
 
 void *budget_alloc(struct budget *budget, enum budget_purpose purpose, size_t bytes) {

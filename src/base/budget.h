@@ -44,6 +44,10 @@ struct budget;
 struct budget *budget_open(uint64_t limit);
 void budget_close(struct budget *);
 
+/* A share of a budget, for one worker: what it takes counts against `limit` and against the
+ * whole. Its own figures do not depend on other shares. Close it before the whole. */
+struct budget *budget_share(struct budget *whole, uint64_t limit);
+
 uint64_t budget_limit(const struct budget *);
 uint64_t budget_used(const struct budget *, enum budget_purpose);
 uint64_t budget_used_all(const struct budget *);

@@ -14,6 +14,9 @@
  * UINT64_MAX if nothing could be found out. */
 uint64_t machine_free_memory(const char *root);
 
+/* How many threads can run at once: the CPUs that the process may use. At least 1. */
+uint32_t machine_cpus(const char *root);
+
 /* What the machine has, with swap; UINT64_MAX if that is not known. */
 uint64_t machine_total_memory(const char *root);
 

@@ -3,4 +3,5 @@ search_sources = files('engine.c', 'explore.c', 'limits.c', 'names.c', 'order.c'
 foreach room : ['cycles', 'error', 'forget', 'frontier', 'measure', 'move', 'reduce', 'stack', 'tree']
   subdir(room)
 endforeach
-search_lib = static_library('search', search_sources, include_directories: include, dependencies: external)
+search_lib = static_library('search', search_sources, include_directories: include, link_with: transport_lib,
+  dependencies: external)

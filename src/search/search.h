@@ -158,6 +158,31 @@ struct search_visited { /* a state that was just stored */
                        * STORE_NONE: from none, or it is not known */
 };
 
+/* For a visitor of a parallel search: each partition collects what it sees in a block of its
+ * own, which holds no pointers, so that it can be sent and saved. */
+struct search_summary {
+  size_t bytes;
+  /* Prepares a zeroed block. */
+  void (*begin)(const void *visitor, void *block);
+  /* Called by several threads at once. True: the block has news that may end the search. */
+  bool (*visit)(const void *visitor, void *block, const uint8_t *state, uint32_t length);
+  /* Adds a block to what the visitor knows: after news, and at the end. The same block may come
+   * again. False: the visitor has seen enough (SEARCH_ANSWERED). */
+  bool (*merge)(void *visitor, const void *block);
+};
+
+#define SEARCH_MOST_PARTITIONS 65536u
+
+struct ranks;
+
+/* The result depends on the number of partitions, but not on how they are run. */
+struct search_parallel_options {
+  uint32_t partitions; /* 0: the search is sequential */
+  uint32_t threads;    /* that run them; 0 or 1: the caller's alone */
+  struct ranks *ranks; /* or NULL. Each rank makes the same search, with one partition */
+  uint32_t box_bytes;  /* for tests: of the buffer between two partitions; 0: chosen */
+};
+
 struct search_options {
   const struct engine *engine; /* NULL: that of states */
   enum search_fairness fairness;
@@ -166,6 +191,7 @@ struct search_options {
   struct search_forget_options forget;
   struct search_reduce_options reduce;
   struct search_limit_options limit;
+  struct search_parallel_options parallel;
   bool deadlock_is_error;
   bool keep_going;      /* count all errors, report the first */
   bool parents;         /* bfs: keep what counterexamples need (1.3 bytes per state) */
@@ -186,6 +212,7 @@ struct search_options {
    * (SEARCH_ANSWERED). */
   bool (*visit)(void *visitor, const struct search_visited *);
   void *visitor;
+  const struct search_summary *summary; /* takes the place of `visit` in a parallel search */
 };
 
 /* The figures, by what they are about. */
@@ -313,6 +340,16 @@ struct search_estimate {
 
 #define SEARCH_MOST_ESTIMATES 8u
 
+struct search_parallel { /* all 0: the search was sequential */
+  uint32_t partitions, threads, ranks;
+  uint64_t rounds;
+  uint64_t crossed;  /* events that were sent to another partition, */
+  uint64_t bytes;    /* and all bytes that were */
+  uint64_t largest;  /* states in the largest partition */
+  uint64_t work;     /* expansions, and rows sent and received, by all partitions; */
+  uint64_t critical; /* the same of the busiest partition of each round */
+};
+
 struct search_result;
 /* What was estimated for a store; 0: nothing was. */
 double search_estimated(const struct search_result *, const struct store_kind *);
@@ -324,6 +361,7 @@ struct search_result {
   struct search_error
       error; /* the first found; with bfs, a shortest (not with the sweep-line) */
   struct search_figures figures;
+  struct search_parallel parallel;
   uint64_t work;                  /* events and expansions */
   const struct store_kind *store; /* in use at the end */
   struct search_move move[SEARCH_MOST_MOVES];

@@ -1,0 +1,184 @@
+/* pool.c - threads that run numbered jobs side by side. See pool.h.
+ *
+ * Thread i takes job i first, so that a job's data stays in one core's cache, and then any job
+ * that is still unclaimed. A thread that wakes late therefore delays nobody. Waiting threads
+ * spin for a moment and then sleep; with more threads than cores they sleep at once.
+ */
+#include "transport/pool.h"
+
+#include "base/clock.h"
+#include "base/machine.h"
+
+#include <pthread.h>
+#include <signal.h>
+#include <stdatomic.h>
+
+enum {
+  POOL_STACK = 8 << 20,  /* bytes of address space, as a main thread has */
+  POOL_TOUCHED = 1 << 18 /* of these, what the budget counts */
+};
+
+static const double SPIN_SECONDS = 200e-6, WORTH_SECONDS = 40e-6;
+
+struct slot {               /* job i and thread i */
+  _Atomic uint64_t claimed; /* the last turn in which the job was taken */
+  double seconds;           /* that it took then */
+  struct pool *pool;
+  pthread_t thread;
+  char apart[96]; /* from the next one's cache line */
+};
+
+struct pool {
+  struct budget *budget;
+  uint32_t jobs, threads, started;
+  bool has_started, spins;
+  double unit_seconds; /* per unit of work, in the last turn */
+  pool_job *job;
+  void *context;
+  const atomic_bool *stop;
+  _Atomic uint64_t turn; /* UINT64_MAX: the threads are to end */
+  _Atomic uint64_t done; /* jobs, in all turns */
+  pthread_mutex_t lock;
+  pthread_cond_t begun, ended;
+  struct slot slot[];
+};
+
+static size_t pool_bytes(uint32_t jobs) {
+  return sizeof(struct pool) + jobs * sizeof(struct slot);
+}
+
+struct pool *pool_open(uint32_t jobs, uint32_t threads, struct budget *budget) {
+  threads = threads < 1 ? 1 : threads < jobs ? threads : jobs;
+  const uint64_t stacks = (uint64_t)(threads - 1) * POOL_TOUCHED;
+  if (!budget_claim(budget, BUDGET_OTHER, stacks))
+    return NULL;
+  struct pool *pool = budget_alloc(budget, BUDGET_OTHER, pool_bytes(jobs));
+  if (pool == NULL) {
+    budget_return(budget, BUDGET_OTHER, stacks);
+    return NULL;
+  }
+  pool->budget = budget;
+  pool->jobs = jobs;
+  pool->threads = threads;
+  pthread_mutex_init(&pool->lock, NULL);
+  pthread_cond_init(&pool->begun, NULL);
+  pthread_cond_init(&pool->ended, NULL);
+  return pool;
+}
+
+static void wake(struct pool *pool, pthread_cond_t *waiting) {
+  pthread_mutex_lock(&pool->lock);
+  pthread_cond_broadcast(waiting);
+  pthread_mutex_unlock(&pool->lock);
+}
+
+void pool_close(struct pool *pool) {
+  if (pool == NULL)
+    return;
+  atomic_store(&pool->turn, UINT64_MAX);
+  wake(pool, &pool->begun);
+  for (uint32_t i = 1; i <= pool->started; i++)
+    pthread_join(pool->slot[i].thread, NULL);
+  pthread_cond_destroy(&pool->begun);
+  pthread_cond_destroy(&pool->ended);
+  pthread_mutex_destroy(&pool->lock);
+  budget_return(pool->budget, BUDGET_OTHER, (uint64_t)(pool->threads - 1) * POOL_TOUCHED);
+  budget_free(pool->budget, BUDGET_OTHER, pool, pool_bytes(pool->jobs));
+}
+
+/* Waits until a counter has reached `least`; returns its value. */
+static uint64_t await(struct pool *pool, _Atomic uint64_t *counter, uint64_t least,
+                      pthread_cond_t *raised) {
+  const double end = clock_now() + SPIN_SECONDS;
+  uint64_t value = atomic_load(counter);
+  while (value < least && pool->spins && clock_now() < end)
+    value = atomic_load(counter);
+  if (value >= least)
+    return value;
+  pthread_mutex_lock(&pool->lock);
+  while ((value = atomic_load(counter)) < least)
+    pthread_cond_wait(raised, &pool->lock);
+  pthread_mutex_unlock(&pool->lock);
+  return value;
+}
+
+static void take_jobs(struct pool *pool, uint32_t first, uint64_t turn) {
+  for (uint32_t k = 0; k < pool->jobs; k++) {
+    const uint32_t i = (first + k) % pool->jobs;
+    uint64_t before = turn - 1;
+    if (!atomic_compare_exchange_strong(&pool->slot[i].claimed, &before, turn))
+      continue;
+    const double began = clock_now();
+    clock_stop_by(pool->stop);
+    pool->job(pool->context, i);
+    pool->slot[i].seconds = clock_now() - began;
+    if (atomic_fetch_add(&pool->done, 1) + 1 == turn * pool->jobs && first != 0)
+      wake(pool, &pool->ended);
+  }
+}
+
+static void *serve(void *argument) {
+  const struct slot *slot = argument;
+  struct pool *pool = slot->pool;
+  for (uint64_t turn = 0;
+       (turn = await(pool, &pool->turn, turn + 1, &pool->begun)) != UINT64_MAX;)
+    take_jobs(pool, (uint32_t)(slot - pool->slot), turn);
+  return NULL;
+}
+
+/* Signals that ask the process to stop stay with the caller's thread. */
+static void start_threads(struct pool *pool) {
+  pthread_attr_t attributes;
+  sigset_t blocked, before;
+  pool->has_started = true;
+  pool->spins = pool->threads <= machine_cpus("");
+  if (pthread_attr_init(&attributes) != 0)
+    return;
+  pthread_attr_setstacksize(&attributes, POOL_STACK);
+  sigemptyset(&blocked);
+  sigaddset(&blocked, SIGINT);
+  sigaddset(&blocked, SIGTERM);
+  sigaddset(&blocked, SIGHUP);
+  pthread_sigmask(SIG_BLOCK, &blocked, &before);
+  for (; pool->started + 1 < pool->threads; pool->started++) {
+    struct slot *slot = &pool->slot[pool->started + 1];
+    slot->pool = pool;
+    if (pthread_create(&slot->thread, &attributes, serve, slot) != 0)
+      break;
+  }
+  pthread_sigmask(SIG_SETMASK, &before, NULL);
+  pthread_attr_destroy(&attributes);
+}
+
+/* Returns the sum of the jobs' times. */
+static double run_together(struct pool *pool, pool_job *job, void *context) {
+  double seconds = 0;
+  if (!pool->has_started)
+    start_threads(pool);
+  pool->job = job;
+  pool->context = context;
+  pool->stop = clock_stop_by(NULL);
+  clock_stop_by(pool->stop);
+  const uint64_t turn = atomic_fetch_add(&pool->turn, 1) + 1;
+  wake(pool, &pool->begun);
+  take_jobs(pool, 0, turn);
+  await(pool, &pool->done, turn * pool->jobs, &pool->ended);
+  for (uint32_t i = 0; i < pool->jobs; i++)
+    seconds += pool->slot[i].seconds;
+  return seconds;
+}
+
+static double run_alone(const struct pool *pool, pool_job *job, void *context) {
+  const double began = clock_now();
+  for (uint32_t i = 0; i < pool->jobs; i++)
+    job(context, i);
+  return clock_now() - began;
+}
+
+void pool_run(struct pool *pool, pool_job *job, void *context, uint64_t work) {
+  const bool pays = work == POOL_LONG || (double)work * pool->unit_seconds >= WORTH_SECONDS;
+  const double seconds = pool->threads > 1 && pays ? run_together(pool, job, context)
+                                                   : run_alone(pool, job, context);
+  if (work != POOL_LONG && work > 0)
+    pool->unit_seconds = seconds / (double)work;
+}

@@ -1,0 +1,24 @@
+/* pool.h - threads that run numbered jobs side by side, and sleep in between. */
+#ifndef CAIRN_TRANSPORT_POOL_H
+#define CAIRN_TRANSPORT_POOL_H
+
+#include "base/budget.h"
+
+typedef void pool_job(void *context, uint32_t i);
+
+struct pool;
+
+/* For `jobs` jobs at a time on at most `threads` threads, the caller's included. Threads start
+ * when they are first needed; if the system refuses some, the others do the work. NULL if the
+ * budget is exhausted. */
+struct pool *pool_open(uint32_t jobs, uint32_t threads, struct budget *);
+void pool_close(struct pool *);
+
+/* Calls job(context, i) for each job, and returns when all are done. `work` is their total size
+ * in any fixed unit. If earlier calls show that this takes less time than waking threads, the
+ * caller runs all jobs itself, in order. POOL_LONG always uses the threads. A job sees the
+ * caller's clock_stop_requested(). */
+#define POOL_LONG UINT64_MAX
+void pool_run(struct pool *, pool_job *, void *context, uint64_t work);
+
+#endif

@@ -1,0 +1,69 @@
+/* transport.h - how the partitions of a search run, and how bytes get from one to another.
+ *
+ * A search proceeds in rounds. In each, every partition reads the boxes that were filled for it
+ * in the round before, and fills one box for every partition, itself included. Partitions run
+ * one after the other on one thread, on a pool of threads, or one in each rank. What they read
+ * and write is the same in all three cases.
+ *
+ * Functions marked "collective" must be called by all ranks, in the same order.
+ */
+#ifndef CAIRN_TRANSPORT_TRANSPORT_H
+#define CAIRN_TRANSPORT_TRANSPORT_H
+
+#include "transport/pool.h"
+#include "transport/ranks.h"
+
+struct box {
+  uint64_t used;  /* bytes of `data` */
+  uint8_t data[]; /* transport.room bytes, and BOX_SLACK more that may be read or written */
+};
+
+enum { BOX_SLACK = 16 };
+
+struct transport {
+  uint32_t n;              /* partitions */
+  uint32_t first, n_local; /* those of this process */
+  size_t room;             /* of a box */
+  struct ranks *ranks;     /* or NULL */
+  struct pool *pool;
+  struct budget *budget;
+  uint8_t *boxes;
+  uint32_t side; /* which of the two sets of boxes is being filled */
+};
+
+/* With `ranks` there is one partition in each, and `n` is their number. False if the budget is
+ * exhausted; transport_merge() and transport_close() work even then. */
+bool transport_open(struct transport *, uint32_t n, uint32_t threads, struct ranks *,
+                    struct budget *);
+/* The number of boxes that a process holds. */
+uint64_t transport_n_boxes(const struct transport *);
+/* Makes empty boxes. `room` must be the same in all ranks. False if the budget is exhausted. */
+bool transport_make_boxes(struct transport *, size_t room);
+void transport_close(struct transport *);
+
+static inline bool transport_is_local(const struct transport *t, uint32_t partition) {
+  return partition - t->first < t->n_local;
+}
+
+/* Collective: sends the boxes that were filled. Their successors have to be filled anew. */
+void transport_exchange(struct transport *);
+/* The box that a local partition is filling. */
+struct box *transport_outbox(const struct transport *, uint32_t from, uint32_t to);
+/* The box that a local partition was sent; waits until it has arrived. */
+const struct box *transport_inbox(const struct transport *, uint32_t from, uint32_t to);
+
+/* Collective: the bitwise OR over all ranks, in place. This gathers and broadcasts, too, if the
+ * other ranks pass zeros. */
+static inline void transport_merge(const struct transport *t, void *bytes, size_t n) {
+  if (t->ranks != NULL && n > 0)
+    t->ranks->merge(t->ranks, bytes, n);
+}
+
+/* Collective: true if it is in every rank. */
+static inline bool transport_all(const struct transport *t, bool is_true) {
+  uint8_t fails = !is_true;
+  transport_merge(t, &fails, 1);
+  return is_true && !fails;
+}
+
+#endif
