@@ -86,6 +86,18 @@ def estimate_complaints(a):
         yield "the seeds of the runs do not follow each other"
 
 
+def parallel_complaints(a):
+    p = a.get("parallel")
+    if p is None:
+        return
+    if p["threads"] > p["partitions"]:
+        yield "%d threads for %d partitions" % (p["threads"], p["partitions"])
+    if not p["critical_work"] <= p["work"] <= p["critical_work"] * p["partitions"]:
+        yield "%d of %d units of work are critical" % (p["critical_work"], p["work"])
+    if is_complete(a) and not p["largest_partition"] <= a["states"]["stored"] <= p["largest_partition"] * p["partitions"]:
+        yield "the largest partition has %d of %d states" % (p["largest_partition"], a["states"]["stored"])
+
+
 def store_estimate_complaints(a):
     found = a["store_estimates"]
     for e in found:
@@ -255,6 +267,7 @@ def reduction_complaints(a):
 
 
 CHECKS = (claim_complaints, reduction_complaints, verdict_complaints, query_complaints, estimate_complaints, store_estimate_complaints, state_complaints, forgetting_complaints,
+          parallel_complaints,
           level_complaints, memory_complaints, move_complaints, error_complaints)
 
 

@@ -10,6 +10,8 @@ few = get_option('b_sanitize') == 'none' ? 1 : 4
 # Meson has the C library fill what is allocated: of libtcc a MiB for each model, most of which it never uses, a quarter of the
 # time of a small search. Those that search thousands of small models leave that to unit, models, cli and the sanitizers.
 unfilled = ['MALLOC_PERTURB_=0']
+# The automatic plan would otherwise depend on the machine's cores. Tests of threads ask for them.
+add_test_setup('default', env: ['CAIRN_CPUS=1'], is_default: true)
 subdir('unit')
 subdir('models')
 subdir('counts')

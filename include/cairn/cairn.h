@@ -75,8 +75,9 @@ CAIRN_EXPORT int cairn_model_text(struct cairn *, const char *name, const char *
                                   const char *text, size_t length);
 
 /* Functions of this program (cairn/model.h), which must outlive the handle. They are called by
- * the thread that calls cairn_run(), and are not guarded: where they crash, the process does.
- * A front end of another tool drives Cairn by these. */
+ * the thread that calls cairn_run(), and by the search's own threads only if the model declares
+ * CAIRN_THREAD_SAFE. They are not guarded: where they crash, the process does. A front end of
+ * another tool drives Cairn by these. */
 CAIRN_EXPORT int cairn_model_functions(struct cairn *, const char *name,
                                        const struct cairn_model *);
 
@@ -105,8 +106,8 @@ struct cairn_progress {
   double seconds;  /* since the search began */
 };
 
-/* Called some ten times per second while a search runs, by its thread: 0 goes on, another
- * value stops it. NULL: nothing is called. */
+/* Called some ten times per second while a search runs, by the thread that called cairn_run():
+ * 0 goes on, another value stops it. NULL: nothing is called. */
 CAIRN_EXPORT void cairn_on_progress(struct cairn *,
                                     int (*)(void *context, const struct cairn_progress *),
                                     void *context);

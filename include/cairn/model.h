@@ -27,9 +27,14 @@
 extern "C" {
 #endif
 
-/* Raised with every change of this file; models compiled for an earlier number are read, too.
+/* Raised with every change of a structure; models compiled for an earlier number are read, too.
  */
 #define CAIRN_MODEL_ABI 2u
+
+/* With `.abi = CAIRN_MODEL_ABI | CAIRN_THREAD_SAFE` a model promises that several threads may
+ * call its functions at once: they write only to their arguments and local variables. Other
+ * models are searched on one thread. */
+#define CAIRN_THREAD_SAFE 0x10000u
 
 /* ---- what the successor function calls ------------------------------------------------ */
 
@@ -127,7 +132,7 @@ struct cairn_condition {
 };
 
 struct cairn_model {
-  uint32_t abi;         /* CAIRN_MODEL_ABI */
+  uint32_t abi;         /* CAIRN_MODEL_ABI, perhaps with CAIRN_THREAD_SAFE */
   uint32_t state_bytes; /* 1 to 65536 */
 
   uint32_t n_initial; /* initial states; 0: one */

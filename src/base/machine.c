@@ -1,4 +1,4 @@
-/* machine.c - how much memory this process may still take.
+/* machine.c - how much memory and how many CPUs this process may use.
  *
  * A control group's usage includes file pages that the kernel drops as soon as
  * somebody needs the room; the inactive ones are taken off, as the kernel does
@@ -8,6 +8,7 @@
  */
 #include "base/machine.h"
 
+#include <errno.h>
 #include <inttypes.h>
 #include <limits.h>
 #include <sched.h>
@@ -18,16 +19,18 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-struct group_files { /* where one version of control groups keeps its figures */
+struct group_files { /* where one version of control groups keeps the figures of a resource */
   const char *mount, *limit, *usage, *inactive;
   const char *throttle; /* a second limit, above which the group is slowed down; or NULL */
+  const char *period;   /* of a CPU quota; NULL: it follows the quota in the same file */
 };
 
-static const struct group_files group_v1 = {"/sys/fs/cgroup/memory", "memory.limit_in_bytes",
-                                            "memory.usage_in_bytes", "total_inactive_file",
-                                            NULL};
-static const struct group_files group_v2 = {"/sys/fs/cgroup", "memory.max", "memory.current",
-                                            "inactive_file", "memory.high"};
+struct resource {
+  const char *controller;
+  struct group_files v1, v2;
+  /* What one group allows; UINT64_MAX: it sets no limit. */
+  uint64_t (*level)(const char *folder, const struct group_files *);
+};
 
 static uint64_t least(uint64_t a, uint64_t b) {
   return a < b ? a : b;
@@ -73,38 +76,75 @@ static uint64_t group_level_free(const char *folder, const struct group_files *f
   return left(limit, left(usage, inactive));
 }
 
+/* A quota of 1.5 CPUs keeps two threads busy. No limit is written "max" or "-1". */
+static uint64_t group_level_cpus(const char *folder, const struct group_files *files) {
+  uint64_t quota = 0, period = 0;
+  char before[32];
+  if (!group_number(folder, files->limit, "", &quota) || quota == 0 || quota > INT64_MAX)
+    return UINT64_MAX;
+  snprintf(before, sizeof before, "%" PRIu64, quota);
+  if (files->period != NULL)
+    group_number(folder, files->period, "", &period);
+  else
+    group_number(folder, files->limit, before, &period);
+  return period == 0 ? UINT64_MAX : (quota - 1) / period + 1;
+}
+
+static const struct resource group_memory = {"memory",
+                                             {.mount = "/sys/fs/cgroup/memory",
+                                              .limit = "memory.limit_in_bytes",
+                                              .usage = "memory.usage_in_bytes",
+                                              .inactive = "total_inactive_file"},
+                                             {.mount = "/sys/fs/cgroup",
+                                              .limit = "memory.max",
+                                              .usage = "memory.current",
+                                              .inactive = "inactive_file",
+                                              .throttle = "memory.high"},
+                                             group_level_free};
+static const struct resource group_cpus = {
+    "cpu",
+    {.mount = "/sys/fs/cgroup/cpu", .limit = "cpu.cfs_quota_us", .period = "cpu.cfs_period_us"},
+    {.mount = "/sys/fs/cgroup", .limit = "cpu.max"},
+    group_level_cpus};
+
 /* The least over a group and all above it. */
-static uint64_t group_free(const char *root, const struct group_files *files,
-                           const char *group) {
+static uint64_t group_allows(const char *root, const struct resource *resource,
+                             const struct group_files *files, const char *group) {
   char folder[PATH_MAX];
   const int n = snprintf(folder, sizeof folder, "%s%s%s", root, files->mount, group);
   if (n < 0 || (size_t)n >= sizeof folder)
     return UINT64_MAX;
   const size_t top = strlen(root) + strlen(files->mount);
-  uint64_t free_bytes = UINT64_MAX;
+  uint64_t allowed = UINT64_MAX;
   for (;;) {
-    free_bytes = least(free_bytes, group_level_free(folder, files));
+    allowed = least(allowed, resource->level(folder, files));
     if (strlen(folder) <= top)
-      return free_bytes;
+      return allowed;
     *strrchr(folder, '/') = '\0';
   }
 }
 
 /* Does the comma-separated list name the controller? */
-static bool controls_memory(const char *list) {
-  const char *at = strstr(list, "memory");
-  return at != NULL && (at == list || at[-1] == ',') && (at[6] == '\0' || at[6] == ',');
+static bool controls(const char *list, const char *controller) {
+  for (;; list++) {
+    const size_t n = strcspn(list, ",");
+    if (n == strlen(controller) && memcmp(list, controller, n) == 0)
+      return true;
+    list += n;
+    if (*list == '\0')
+      return false;
+  }
 }
 
 /* Lines of /proc/self/cgroup are "number:controllers:/group", version 2 has no
  * controllers. */
-static uint64_t groups_free(const char *root) {
+static uint64_t groups_allow(const char *root, const struct resource *resource) {
   char path[PATH_MAX];
   snprintf(path, sizeof path, "%s/proc/self/cgroup", root);
   FILE *file = fopen(path, "re");
   if (file == NULL)
     return UINT64_MAX;
-  uint64_t free_bytes = UINT64_MAX;
+  uint64_t allowed = UINT64_MAX;
   char line[PATH_MAX];
   while (fgets(line, sizeof line, file) != NULL) {
     line[strcspn(line, "\n")] = '\0';
@@ -115,12 +155,12 @@ static uint64_t groups_free(const char *root) {
     *group++ = '\0';
     controllers++;
     if (*controllers == '\0')
-      free_bytes = least(free_bytes, group_free(root, &group_v2, group));
-    else if (controls_memory(controllers))
-      free_bytes = least(free_bytes, group_free(root, &group_v1, group));
+      allowed = least(allowed, group_allows(root, resource, &resource->v2, group));
+    else if (controls(controllers, resource->controller))
+      allowed = least(allowed, group_allows(root, resource, &resource->v1, group));
   }
   fclose(file);
-  return free_bytes;
+  return allowed;
 }
 
 /* A stack takes this much and hardly more. */
@@ -164,7 +204,7 @@ uint64_t machine_free_memory(const char *root) {
   uint64_t free_bytes = UINT64_MAX;
   if (read_number(path, "MemAvailable:", &kibibytes))
     free_bytes = kibibytes * 1024;
-  return least(free_bytes, least(groups_free(root), limits_free()));
+  return least(free_bytes, least(groups_allow(root, &group_memory), limits_free()));
 }
 
 uint64_t machine_total_memory(const char *root) {
@@ -203,8 +243,22 @@ uint64_t machine_peak_resident(void) {
   return getrusage(RUSAGE_SELF, &usage) == 0 ? (uint64_t)usage.ru_maxrss * 1024 : 0;
 }
 
+/* The kernel refuses a set that is smaller than its own. */
+static uint32_t affinity(void) {
+  for (size_t room = CPU_SETSIZE; room <= (size_t)1 << 20; room *= 2) {
+    cpu_set_t *set = CPU_ALLOC(room);
+    if (set == NULL)
+      break;
+    const size_t bytes = CPU_ALLOC_SIZE(room);
+    const int n = sched_getaffinity(0, bytes, set) == 0 ? CPU_COUNT_S(bytes, set) : 0;
+    const bool is_small = n == 0 && errno == EINVAL;
+    CPU_FREE(set);
+    if (!is_small)
+      return n > 0 ? (uint32_t)n : 1;
+  }
+  return 1;
+}
+
 uint32_t machine_cpus(const char *root) {
-  cpu_set_t set;
-  (void)root;
-  return sched_getaffinity(0, sizeof set, &set) == 0 ? (uint32_t)CPU_COUNT(&set) : 1;
+  return (uint32_t)least(affinity(), groups_allow(root, &group_cpus));
 }

@@ -1,7 +1,6 @@
-/* machine.h - how much memory this process may still take, asked of the kernel.
+/* machine.h - how much memory and how many CPUs this process may use, asked of the kernel.
  *
- * Only budget.c needs it; apart because it is all parsing of small kernel files,
- * and can be tested with a made-up tree of them.
+ * It is all parsing of small kernel files, and can be tested with a made-up tree of them.
  */
 #ifndef CAIRN_BASE_MACHINE_H
 #define CAIRN_BASE_MACHINE_H
@@ -14,7 +13,8 @@
  * UINT64_MAX if nothing could be found out. */
 uint64_t machine_free_memory(const char *root);
 
-/* How many threads can run at once: the CPUs that the process may use. At least 1. */
+/* How many threads can run at once: the CPUs that the process may use, or the CPU quota of a
+ * control group above it, rounded up, if that is less. At least 1. */
 uint32_t machine_cpus(const char *root);
 
 /* What the machine has, with swap; UINT64_MAX if that is not known. */

@@ -3,26 +3,12 @@
 
 #include "driver/judge.h"
 #include "driver/queries.h"
+#include "driver/swarm.h"
 
 #include "base/clock.h"
 #include "search/frontier/frontier.h"
-#include "ts/product/product.h"
 
 /* ---- before the search ----------------------------------------------------------------- */
-
-/* Of a product the event may be one of the claim alone. */
-static bool survey(void *visitor, const struct search_visited *visited) {
-  struct attempt *a = visitor;
-  if (a->system.product != NULL) {
-    net_survey_state(&a->net, ts_product_system(visited->state));
-    return true;
-  }
-  if (visited->from == STORE_NONE)
-    net_survey_state(&a->net, visited->state);
-  else
-    net_survey_event(&a->net, visited->state, visited->by.action, visited->from);
-  return a->plan->queries.n == 0 || net_queries_visit(&a->plan->queries, visited->state);
-}
 
 static void set_options(struct attempt *a) {
   const struct option_value *v = a->plan->o->value;
@@ -36,12 +22,15 @@ static void set_options(struct attempt *a) {
   search->parents = !v[OPTION_NO_PARENTS].given;
   search->limit.states = v[OPTION_MAX_STATES].number;
   search->limit.depth = v[OPTION_MAX_DEPTH].number;
+  const bool answers = a->plan->queries.n > 0 && a->system.product == NULL;
   if (net != NULL) {
     net_survey_begin(&a->net, net);
-    search->visit = survey;
-    search->visitor = a;
+    a->visitor = (struct visitor){.survey = &a->net,
+                                  .queries = answers ? &a->plan->queries : NULL,
+                                  .is_of_product = a->system.product != NULL};
+    visitor_attach(&a->visitor, search);
   }
-  if (a->plan->queries.n > 0 && a->system.product == NULL) {
+  if (answers) {
     search->keep_going = true;
     search->deadlock_is_error = search->parents = false;
   }
@@ -66,10 +55,13 @@ bool attempt_open(struct attempt *a, const char **refusal) {
 
 /* ---- the search -------------------------------------------------------------------- */
 
-/* Of two results the one to report: an error, else the one with more states. */
+/* Of two results the one to report: an error, else the one with more states. Of two errors it
+ * is the earlier one. */
 static bool tells_more(const struct search_result *a, const struct search_result *b) {
   bool error = a->error.kind != SEARCH_NO_ERROR, other = b->error.kind != SEARCH_NO_ERROR;
-  return error != other ? error : a->figures.stored > b->figures.stored;
+  if (error || other)
+    return !other;
+  return a->figures.stored > b->figures.stored;
 }
 
 /* Where the user leaves the bits of bitstate hashing open, the first run shows how many states
@@ -90,41 +82,89 @@ static bool search_once(struct attempt *a, bool is_tentative, struct search_resu
   return result->limit != SEARCH_PLACES;
 }
 
+struct runs { /* of --runs, or the only one */
+  struct outcome_run *run;
+  uint32_t n;
+  uint64_t seed; /* of the first */
+  bool has_result, counts, are_over;
+};
+
+/* Notes the next run, and keeps its result if that tells more. */
+static void note_run(struct attempt *a, struct runs *runs, struct search_result *result,
+                     bool counts) {
+  runs->run[runs->n] =
+      (struct outcome_run){.seed = runs->seed + runs->n,
+                           .stored = result->figures.stored,
+                           .wrong_matches = result->figures.expected_wrong_matches,
+                           .complete = result->limit == SEARCH_NO_LIMIT};
+  runs->n++;
+  runs->are_over |= result->error.kind != SEARCH_NO_ERROR ||
+                    result->limit == SEARCH_INTERRUPTED || !counts ||
+                    result->guarantee == SEARCH_EXACT;
+  choose_bits(&a->search, result);
+  struct search_result worse = *result;
+  if (!runs->has_result || !counts || tells_more(result, &a->result)) {
+    worse = a->result;
+    a->result = *result;
+  }
+  if (runs->has_result)
+    search_result_free(&worse);
+  runs->has_result = true;
+  runs->counts &= counts;
+}
+
+static void search_next(struct attempt *a, struct runs *runs, bool is_tentative) {
+  struct search_result result;
+  a->search.seed = runs->seed + runs->n;
+  const bool counts = search_once(a, is_tentative, &result);
+  note_run(a, runs, &result, counts);
+}
+
+static void search_wave(struct attempt *a, struct runs *runs, struct swarm_run *run,
+                        uint32_t n) {
+  const struct swarm_wave wave = {a->system.ts, &a->search, a->variant->loaded->budget, runs->n,
+                                  n};
+  swarm_search(&wave, run);
+  for (uint32_t i = 0; i < n; i++)
+    if (run[i].is_overtaken) {
+      runs->run[runs->n] = (struct outcome_run){
+          .seed = runs->seed + runs->n, .stored = run[i].stored, .is_overtaken = true};
+      runs->n++;
+    } else {
+      runs->are_over |= swarm_is_ended_by(&run[i].result);
+      note_run(a, runs, &run[i].result, run[i].result.limit != SEARCH_PLACES);
+    }
+}
+
 /* All runs, each with its own hash function, until one finds an error, or misses nothing. */
 bool attempt_search(struct attempt *a, bool is_tentative) {
-  const uint32_t n_runs = (uint32_t)a->plan->o->value[OPTION_RUNS].number;
-  struct outcome_run *run = ARENA_ARRAY(a->plan->loaded->arena, n_runs, struct outcome_run);
-  const uint64_t seed = a->search.seed;
+  const struct plan_threads *threads = &a->plan->threads;
+  const struct loaded *l = a->plan->loaded;
+  const uint32_t all = (uint32_t)a->plan->o->value[OPTION_RUNS].number;
+  const uint32_t width = threads->is_swarm ? swarm_width(&a->search, l->budget,
+                                                         threads->n < all ? threads->n : all)
+                                           : 0;
+  struct swarm_run *wave = width == 0 ? NULL : ARENA_ARRAY(l->arena, width, struct swarm_run);
+  struct runs runs = {.run = ARENA_ARRAY(l->arena, all, struct outcome_run),
+                      .seed = a->search.seed,
+                      .counts = true};
   const double seconds = a->search.limit.seconds, began = clock_now();
-  bool counts = true, last = false;
-  for (uint32_t i = 0; i < n_runs && !last; i++) {
-    struct search_result result;
-    a->search.seed = seed + i;
-    counts = search_once(a, is_tentative, &result);
-    run[i] = (struct outcome_run){.seed = a->search.seed,
-                                  .stored = result.figures.stored,
-                                  .wrong_matches = result.figures.expected_wrong_matches,
-                                  .complete = result.limit == SEARCH_NO_LIMIT};
-    a->outcome.n_runs = i + 1;
-    last = result.error.kind != SEARCH_NO_ERROR || result.limit == SEARCH_INTERRUPTED ||
-           !counts || result.guarantee == SEARCH_EXACT;
+  while (runs.n < all && !runs.are_over) {
+    if (width > 0)
+      search_wave(a, &runs, wave, all - runs.n < width ? all - runs.n : width);
+    else
+      search_next(a, &runs, is_tentative);
     if (seconds > 0) {
       a->search.limit.seconds = began + seconds - clock_now();
-      last |= a->search.limit.seconds <= 0;
+      runs.are_over |= a->search.limit.seconds <= 0;
     }
-    choose_bits(&a->search, &result);
-    struct search_result worse = result;
-    if (i == 0 || !counts || tells_more(&result, &a->result)) {
-      worse = a->result;
-      a->result = result;
-    }
-    if (i > 0)
-      search_result_free(&worse);
   }
   a->search.limit.seconds = seconds;
-  a->outcome.run = run;
+  a->outcome.run = runs.run;
+  a->outcome.n_runs = runs.n;
+  a->outcome.runs_at_once = width > 0 ? width : 1;
   a->is_searched = true;
-  return counts;
+  return runs.counts;
 }
 
 /* ---- after it ---------------------------------------------------------------------- */
@@ -143,7 +183,7 @@ void attempt_judge(struct attempt *a) {
     outcome->cleared = l->reductions & IR_DEAD ? &a->n_cleared : NULL;
   }
   if (a->net.model != NULL && !a->result.figures.choice.is_used) { /* all markings were seen */
-    a->marking = (struct outcome_marking){a->net.most, a->net.most_in_place};
+    a->marking = (struct outcome_marking){a->net.most.in_marking, a->net.most.in_place};
     outcome->marking = &a->marking;
   }
   outcome->reason = judge_endless(l, outcome);

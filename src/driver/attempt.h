@@ -6,8 +6,8 @@
 #include "driver/output/rerun.h"
 #include "driver/plan.h"
 #include "driver/system.h"
+#include "driver/visitor.h"
 
-#include "net/survey.h"
 #include "report/outcome.h"
 #include "report/plan.h"
 
@@ -29,6 +29,7 @@ struct attempt {
   struct rerun rerun;
   /* What the search and the outcome point to. */
   struct net_survey net;
+  struct visitor visitor;
   struct outcome_marking marking;
   uint32_t n_merged, n_cleared;
 };

@@ -21,7 +21,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { OLDEST = 14, FORMAT = 15, EVERY = 600 /* seconds */, MOST_TEXT = 1 << 24 };
+enum {
+  OLDEST = 14,
+  SEQUENTIAL = 15 /* the last without partitions */,
+  FORMAT = 16,
+  EVERY = 600 /* seconds */,
+  MOST_TEXT = 1 << 24
+};
 
 /* Of the whole text: a file may hold only its beginning. */
 static uint64_t text_hash(const char *text) {
@@ -66,6 +72,7 @@ static const char *take_head(struct checkpoint *c, struct loaded *l, uint32_t fo
   l->places = (uint32_t)sink_take_count(sink, UINT32_MAX);
   c->stage = (struct checkpoint_stage){.merging = TS_MERGE_LEGACY};
   c->has_job = format > OLDEST;
+  c->has_partitions = format > SEQUENTIAL;
   if (format > OLDEST)
     sink_take(sink, &c->stage, sizeof c->stage);
   const uint64_t n = sink_take_count(sink, MOST_TEXT);

@@ -24,6 +24,8 @@ struct checkpoint {
   const char *write, *resume; /* paths, or NULL */
   bool is_resumed;            /* later searches of the command start afresh */
   bool has_job;               /* the file that is resumed has the part of put_job() */
+  bool has_partitions;        /* and that says how many each search had, */
+  uint32_t partitions;        /* as here of the search that goes on; 0: it is sequential */
   void (*put_job)(void *job, struct sink *); /* what the caller has done besides this search */
   void *job;
   double last;                 /* when the last file was written, or the command began */

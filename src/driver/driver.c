@@ -6,6 +6,7 @@
 #include "driver/queries.h"
 #include "driver/runner.h"
 #include "driver/summary.h"
+#include "driver/threads.h"
 
 #include "base/clock.h"
 #include "base/guard.h"
@@ -86,6 +87,7 @@ static bool load(struct driver *d) {
   d->plan.is_automatic = d->checkpoint.resume != NULL ? d->checkpoint.stage.is_automatic != 0
                                                       : stages_apply(d->plan.o, l);
   d->checkpoint.stage = (struct checkpoint_stage){l->merging, d->plan.is_automatic};
+  threads_choose(&d->plan);
   const char *why = plan_choose(&d->plan);
   d->outcome->order = d->plan.order;
   rerun_prepare(&d->rerun, l, &d->checkpoint);
@@ -147,7 +149,7 @@ static void finish(struct driver *d) {
 /* Before and after searches, too, a call of the model's own code that lasts has its limit. */
 static bool is_time_up(void *driver) {
   const struct driver *d = driver;
-  return clock_stop_requested() || (d->job.deadline > 0 && clock_now() >= d->job.deadline);
+  return job_stop(&d->job) != SEARCH_NO_LIMIT;
 }
 
 static void note_spent(struct driver *d) {

@@ -2,13 +2,14 @@
  *
  * A search starts again if its model has to be compiled in another way: with more process
  * slots, with a pilot's observations, or without statement merging. So does one that has found
- * a cycle while it ignored fairness.
+ * a cycle while it ignored fairness, and an automatically parallel one that ran out of memory.
  */
 #include "driver/job.h"
 
 #include "driver/judge.h"
 #include "driver/output/outputs.h"
 #include "driver/replay.h"
+#include "driver/threads.h"
 
 #include "base/clock.h"
 
@@ -22,6 +23,8 @@ void job_open(struct job *job) {
   job->places = job->variants.first.key.places;
   job->task = ARENA_ARRAY(l->arena, plan->n_tasks, struct job_task);
   plan->methods.pilot.wraps = !loaded_is_compiled(l);
+  for (uint32_t i = 0; i < plan->n_tasks; i++)
+    job->task[i].partitions = threads_partitions(plan, &plan->task[i]);
   for (uint32_t i = 0; i < plan->n_tasks && plan->is_automatic; i++) {
     struct job_task *task = &job->task[i];
     task->reductions = stages_reductions(plan, &plan->task[i]);
@@ -59,6 +62,12 @@ bool job_refuse(struct job *job, const char *why) {
 }
 
 /* ---- what is left to do ----------------------------------------------------------------- */
+
+enum search_limit job_stop(const struct job *job) {
+  if (job->host_stops || clock_stop_requested())
+    return SEARCH_INTERRUPTED;
+  return job->deadline > 0 && clock_now() >= job->deadline ? SEARCH_TIME : SEARCH_NO_LIMIT;
+}
 
 /* The implied safety search cannot change a violation or a doubt, and adds nothing to a search
  * that meets every safety error. It runs in spite of these if the user asked for more. */
@@ -113,6 +122,14 @@ static struct variant_key key_of(const struct job *job, uint32_t task, enum plan
   return key;
 }
 
+/* The automatic plan keeps its first searches, probes and turns sequential. */
+static uint32_t partitions_of(const struct job *job, const struct job_request *request) {
+  if (job->outer == NULL && checkpoint_is_pending(job->checkpoint))
+    return job->checkpoint->partitions;
+  const bool is_main = request->stage == PLAN_MAIN && job->outer == NULL;
+  return is_main || !job->plan->is_automatic ? job->task[request->task].partitions : 0;
+}
+
 /* Only the outer search is shown. */
 static bool show_progress(void *context, const struct search_figures *figures) {
   struct job *job = context;
@@ -136,7 +153,7 @@ static void choose_methods(struct job *job, const struct job_request *request,
   struct plan *plan = job->plan;
   const struct job_task *task = &job->task[request->task];
   struct search_options *search = &a->search;
-  plan_begin(plan, a->task);
+  plan_begin(plan, a->task, request->partitions);
   *search = plan->search;
   search->store.move_after = plan->o->value[OPTION_MOVE_AFTER].number;
   search->seed = plan->o->value[OPTION_SEED].number;
@@ -157,7 +174,7 @@ static void choose_methods(struct job *job, const struct job_request *request,
     a->outcome.reduce = "auto";
   }
   if (a->stage == PLAN_PROBE)
-    stages_make_probe(search, task->effort.probes);
+    stages_make_probe(search, task->effort.probes, task->partitions > 0);
 }
 
 /* A failure during a pause is of no consequence: the task has its main search to come. */
@@ -223,8 +240,8 @@ static bool set_limits(struct job *job, const struct job_request *request, struc
     return true;
   }
   job->progress.limit = &search->limit;
-  job->checkpoint->note[0] = a->net.model == NULL ? NULL : &a->net.most;
-  job->checkpoint->note[1] = a->net.model == NULL ? NULL : &a->net.most_in_place;
+  job->checkpoint->note[0] = a->net.model == NULL ? NULL : &a->net.most.in_marking;
+  job->checkpoint->note[1] = a->net.model == NULL ? NULL : &a->net.most.in_place;
   const char *why = checkpoint_begin(job->checkpoint, a->system.ts->shape, &search->checkpoint);
   return why == NULL || job_refuse(job, why);
 }
@@ -361,22 +378,56 @@ static bool is_decisive(const struct job_request *request, const struct attempt 
          r->limit != SEARCH_INTERRUPTED;
 }
 
+/* Partitions need more memory than one store, so one worker may get further. A resumed search
+ * is not repeated: that would replace its checkpoint. */
+static bool goes_on_alone(struct job *job, const struct job_request *request,
+                          const struct attempt *a) {
+  const struct plan *plan = job->plan;
+  if (request->partitions == 0 || request->is_tentative || !plan->threads.is_automatic ||
+      a->search.checkpoint.resume != NULL || a->result.limit != SEARCH_MEMORY ||
+      a->result.error.kind != SEARCH_NO_ERROR || !job_is_open(job, request->task))
+    return false;
+  job->task[request->task].partitions = 0;
+  progress_end(&job->progress);
+  if (!plan->o->value[OPTION_QUIET].given)
+    fprintf(plan->o->messages, "note: searching again on one thread: memory ran out with %u\n",
+            request->partitions);
+  return true;
+}
+
+/* If the search on one thread has run out of memory even sooner, the parallel one is reported.
+ */
+static struct attempt *furthest(struct job *job, struct attempt *a) {
+  struct job_task *task = &job->task[a->task - job->plan->task];
+  struct attempt *before = task->attempt;
+  if (before == NULL || task->is_done || before->search.parallel.partitions == 0 ||
+      before->result.limit != SEARCH_MEMORY || a->result.limit != SEARCH_MEMORY ||
+      a->result.error.kind != SEARCH_NO_ERROR || job->inner != NULL ||
+      a->result.figures.stored >= before->result.figures.stored)
+    return a;
+  task->attempt = NULL;
+  job->outer = before;
+  drop(job, a);
+  return before;
+}
+
 /* A depth limit hides the limit that ended the search, so the clock is asked as well. */
 static void note_ending(struct job *job, const struct job_request *request,
                         enum search_limit limit) {
   if (limit == SEARCH_INTERRUPTED || (limit == SEARCH_TIME && request->seconds == 0))
     job->ending = limit;
-  else if (limit == SEARCH_MAX_DEPTH && (job->host_stops || clock_stop_requested()))
-    job->ending = SEARCH_INTERRUPTED;
-  else if (limit == SEARCH_MAX_DEPTH && job->deadline > 0 && clock_now() >= job->deadline)
-    job->ending = SEARCH_TIME;
+  else if (limit == SEARCH_MAX_DEPTH && job_stop(job) != SEARCH_NO_LIMIT)
+    job->ending = job_stop(job);
 }
 
-uint64_t job_search(struct job *job, const struct job_request *request) {
+uint64_t job_search(struct job *job, const struct job_request *asked) {
+  struct job_request chosen = *asked;
+  const struct job_request *request = &chosen;
   const bool is_outer = job->outer == NULL;
   struct attempt **running = is_outer ? &job->outer : &job->inner;
   for (;;) {
     const struct variant_key key = key_of(job, request->task, request->stage);
+    chosen.partitions = partitions_of(job, request);
     struct attempt *a = job_begin(job, request, &key);
     if (a == NULL)
       return 0;
@@ -390,9 +441,15 @@ uint64_t job_search(struct job *job, const struct job_request *request) {
     add_totals(&job->totals, &a->result);
     if (fine && !starts_again(job, a, counts)) {
       const uint64_t work = a->result.work;
+      if (goes_on_alone(job, request, a)) {
+        job_keep(job, a, false);
+        budget_trim();
+        continue;
+      }
       if (is_outer)
         note_ending(job, request, a->result.limit);
-      job_keep(job, a, is_decisive(request, a));
+      const bool decides = is_decisive(request, a);
+      job_keep(job, decides ? furthest(job, a) : a, decides);
       return work;
     }
     *running = NULL;

@@ -28,6 +28,7 @@ struct job_task {
   struct job_effort effort;
   struct stages_reductions reductions; /* of its later stages */
   bool will_cover;                     /* its main search meets every safety error */
+  uint32_t partitions;                 /* of its main search; 0: that is sequential */
   const char *failure;                 /* why a search could not begin, or NULL */
 };
 
@@ -61,10 +62,15 @@ struct job_request {
   bool is_tentative; /* only a complete search or an error completes the task */
   double seconds;    /* its share of the time; 0: all that is left */
   struct search_pause_options pause;
+  uint32_t partitions; /* for job_begin(); job_search() chooses them */
 };
 
 void job_open(struct job *);
 void job_close(struct job *);
+
+/* SEARCH_INTERRUPTED, SEARCH_TIME past the deadline, or SEARCH_NO_LIMIT. A signal handler may
+ * call it. */
+enum search_limit job_stop(const struct job *);
 
 /* True if a search for the task is still needed. */
 bool job_is_open(const struct job *, uint32_t task);

@@ -2,7 +2,8 @@
  *
  * It holds the effort spent on each task, and the results of the complete searches in the order
  * in which they ended. A task that ended at a limit is searched again, since the limits may
- * have changed.
+ * have changed. A search is named by its task, its stage and its number of partitions, from
+ * which the plan derives its methods, the engine included.
  */
 #include "driver/job_file.h"
 
@@ -22,14 +23,17 @@ static void pass_effort(struct job *job, struct sink *sink) {
 }
 
 static bool pass_result(struct attempt *a, struct sink *sink) {
-  sink_pass_number(sink, &a->net.most);
-  sink_pass_number(sink, &a->net.most_in_place);
+  sink_pass_number(sink, &a->net.most.in_marking);
+  sink_pass_number(sink, &a->net.most.in_place);
+  if (a->search.parallel.partitions > 0)
+    sink_pass(sink, &a->result.parallel, sizeof a->result.parallel);
   return search_result_pass(&a->result, a->system.ts->shape, sink);
 }
 
 static void put_search(const struct job *job, const struct attempt *a, struct sink *sink) {
   sink_put_number(sink, (uint64_t)(a->task - job->plan->task));
   sink_put_number(sink, a->stage);
+  sink_put_number(sink, a->search.parallel.partitions);
 }
 
 void job_file_put(void *context, struct sink *sink) {
@@ -61,6 +65,8 @@ static struct job_request take_search(const struct job *job, struct sink *sink) 
   struct job_request request = {0};
   request.task = (uint32_t)sink_take_count(sink, job->plan->n_tasks - 1);
   request.stage = (enum plan_stage)sink_take_count(sink, PLAN_PROBE);
+  if (job->checkpoint->has_partitions)
+    request.partitions = (uint32_t)sink_take_count(sink, SEARCH_MOST_PARTITIONS);
   return request;
 }
 
@@ -94,6 +100,7 @@ bool job_file_take(struct job *job, uint32_t *task, enum plan_stage *stage) {
   }
   *task = request.task;
   *stage = request.stage;
+  job->checkpoint->partitions = request.partitions;
   if (!sink_is_fine(sink))
     return job_refuse(job, sink_why(sink));
   return fine;

@@ -91,19 +91,15 @@ struct pauses {
   bool is_spent;     /* memory ran out in a pause: there are no more */
 };
 
-static bool is_stopping(const struct job *job) {
-  return job->host_stops || clock_stop_requested() ||
-         (job->deadline > 0 && clock_now() >= job->deadline);
-}
-
 static bool gets_turn(const struct pauses *p, uint32_t task) {
-  return task != p->task && job_is_open(p->job, task) && !is_stopping(p->job);
+  return task != p->task && job_is_open(p->job, task) && job_stop(p->job) == SEARCH_NO_LIMIT;
 }
 
 static void probe(const struct pauses *p, uint32_t task, uint64_t work) {
   struct job_effort *effort = &p->job->task[task].effort;
   const uint64_t all = (effort->first + work) / PROBE_PART;
-  if (!stages_may_probe(p->job->plan) || all <= effort->probed || is_stopping(p->job))
+  if (!stages_may_probe(p->job->plan) || all <= effort->probed ||
+      job_stop(p->job) != SEARCH_NO_LIMIT)
     return;
   effort->probed += search_inner(p->job, task, PLAN_PROBE, all - effort->probed, 0);
   effort->probes++;

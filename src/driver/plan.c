@@ -44,7 +44,7 @@ static bool asks_of_states(const struct plan *p, uint32_t n_claims) {
   const uint64_t property = o->value[OPTION_PROPERTY].number;
   const bool states = (property & ~(uint64_t)(OPTIONS_ACCEPTANCE | OPTIONS_PROGRESS)) != 0;
   if (p->queries.n > 0)
-    return p->queries.n_open > 0 || n_claims == 0;
+    return p->queries.known->n_open > 0 || n_claims == 0;
   if (n_claims == 0 || states)
     return true;
   return !o->value[OPTION_PROPERTY].given && !o->value[OPTION_CLAIM].given &&
@@ -75,12 +75,11 @@ static const struct engine *engine_of(const struct plan *p, const struct claim *
   const char *name = p->o->value[OPTION_CYCLES].text;
   if (claim == NULL || !claim->has_cycles)
     return NULL;
+  const bool by_levels = p->o->value[OPTION_ORDER].given
+                             ? (p->search.order.kind->traits & FRONTIER_NUMBERED) != 0
+                             : p->search.parallel.partitions > 0;
   if (name == NULL || strcmp(name, "auto") == 0)
-    name =
-        p->search.fairness != SEARCH_UNFAIR ? "scc"
-        : p->o->value[OPTION_ORDER].given && (p->search.order.kind->traits & FRONTIER_NUMBERED)
-            ? "owcty"
-            : "ndfs";
+    name = p->search.fairness != SEARCH_UNFAIR ? "scc" : by_levels ? "owcty" : "ndfs";
   return engine_by_name(name);
 }
 
@@ -108,11 +107,14 @@ static const char *too_many(const struct plan *p, const struct claim *claim) {
                       most, n);
 }
 
-/* Where the user does not say, the order is one that the engine can use. */
+/* Where the user does not say, the order is one that the engine can use. The runs of
+ * a swarm differ most if they are depth-first. */
 static void choose_order(struct plan *p, const struct engine *engine) {
   if (p->o->value[OPTION_ORDER].given)
     return;
-  p->search.order.kind = methods_order(engine);
+  const bool varies =
+      p->threads.is_swarm && engine == NULL && !p->o->value[OPTION_NO_PARENTS].given;
+  p->search.order.kind = varies ? frontier_by_name("dfs") : methods_order(engine);
   p->order = p->search.order.kind->name;
 }
 
@@ -128,7 +130,17 @@ static const struct claim *claim_of(const struct plan *p, const struct plan_task
   return task->claim == TS_NONE ? NULL : &p->loaded->ts->shape->claim[task->claim];
 }
 
-static void choose_methods(struct plan *p, const struct plan_task *task) {
+bool plan_needs_fairness(const struct plan *p, const struct plan_task *task) {
+  const struct claim *claim = claim_of(p, task);
+  return claim != NULL && claim->has_cycles && p->search.fairness != SEARCH_UNFAIR;
+}
+
+uint32_t plan_demands(const struct plan *p, const struct plan_task *task) {
+  const bool is_spared = p->is_automatic && plan_needs_fairness(p, task);
+  return is_spared || p->o->value[OPTION_RUNS].number > 1 ? 0 : methods_threads(p->o);
+}
+
+void plan_begin(struct plan *p, const struct plan_task *task, uint32_t partitions) {
   const struct claim *claim = claim_of(p, task);
   unsigned *asked = &p->methods.judged.asked;
   *asked &= ~(unsigned)(RULES_COUNTS | RULES_MERGED | RULES_FORWARD);
@@ -138,9 +150,16 @@ static void choose_methods(struct plan *p, const struct plan_task *task) {
   *asked |= backward ? 0u : RULES_FORWARD;
   p->methods.judged.why_forward =
       backward || claim != NULL ? NULL : loaded_why_forward(p->loaded);
+  p->search.parallel.partitions = partitions;
+  p->search.parallel.threads = partitions < p->threads.n ? partitions : p->threads.n;
   p->search.engine = engine_of(p, claim);
   choose_order(p, p->search.engine);
   choose_reduction(p);
+}
+
+/* The methods that the command insists on. */
+static void choose_methods(struct plan *p, const struct plan_task *task) {
+  plan_begin(p, task, plan_demands(p, task));
 }
 
 /* The sentence of a rule about the first task that breaks it. */
@@ -300,10 +319,6 @@ const char *plan_choose(struct plan *p) {
 }
 
 /* ---- a task ---------------------------------------------------------------------------- */
-
-void plan_begin(struct plan *p, const struct plan_task *task) {
-  choose_methods(p, task);
-}
 
 const struct claim *plan_claim(const struct plan *p, const struct plan_task *task,
                                const struct loaded *l) {

@@ -11,6 +11,13 @@ struct plan_task {
   bool is_implied; /* the safety search behind a formula or an invariant; the last task */
 };
 
+struct plan_threads { /* see threads.h */
+  uint32_t n;         /* that a search may use */
+  bool are_wanted;    /* by the command or by the automatic plan */
+  bool is_automatic;  /* the command gives no number */
+  bool is_swarm;      /* the runs of --runs are varied, and made side by side */
+};
+
 struct plan {
   /* What is asked, filled in by the caller. */
   const struct options *o;
@@ -19,6 +26,7 @@ struct plan {
   uint32_t n_invariants;
   struct net_queries queries; /* n is 0: none were given */
   bool is_automatic;          /* tasks go through the stages of stages.h */
+  struct plan_threads threads;
   /* From methods_read(), then adjusted to the current task. */
   struct methods methods;
   struct search_options search;
@@ -31,8 +39,13 @@ struct plan {
 
 /* Lists the tasks for the compiled model. Returns why the request is refused, or NULL. */
 const char *plan_choose(struct plan *);
-/* Sets `search` and `order` to the methods that the options give a task. */
-void plan_begin(struct plan *, const struct plan_task *);
+/* Sets `search` and `order` to the methods that the options give a task, for a search with that
+ * many partitions; 0: a sequential one. */
+void plan_begin(struct plan *, const struct plan_task *, uint32_t partitions);
+/* True if only fair cycles violate the task's claim. */
+bool plan_needs_fairness(const struct plan *, const struct plan_task *);
+/* The partitions that --threads N demands for a task, or 0. */
+uint32_t plan_demands(const struct plan *, const struct plan_task *);
 /* The task's claim in a variant of the model, as the engine needs it; NULL for safety. */
 const struct claim *plan_claim(const struct plan *, const struct plan_task *,
                                const struct loaded *);

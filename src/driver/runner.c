@@ -9,6 +9,7 @@
 #include "driver/job_file.h"
 #include "driver/pauses.h"
 #include "driver/resume.h"
+#include "driver/threads.h"
 
 #include "base/clock.h"
 
@@ -23,16 +24,15 @@ static bool is_due(const struct job *job, uint32_t task) {
   return goes_on(job) && job_is_open(job, task) && job->task[task].failure == NULL;
 }
 
-static enum search_limit stop_of(const struct job *job) {
-  if (clock_stop_requested())
-    return SEARCH_INTERRUPTED;
-  return job->deadline > 0 && clock_now() >= job->deadline ? SEARCH_TIME : SEARCH_NO_LIMIT;
+/* A task that is alone needs a first search only if its main search would be another one. */
+static bool needs_first(const struct job *job, uint32_t task) {
+  return job_count_open(job) > 1 || job_reduces(job, task) ||
+         (job->plan->is_automatic && job->task[task].partitions > 0);
 }
 
 static void search_first(struct job *job) {
   for (uint32_t i = 0; i < job->plan->n_tasks && pauses_allow_restart(job); i++) {
-    if (!is_due(job, i) || job->task[i].effort.first > 0 ||
-        (job_count_open(job) == 1 && !job_reduces(job, i)))
+    if (!is_due(job, i) || job->task[i].effort.first > 0 || !needs_first(job, i))
       continue;
     if (clock_now() - job->began >= WAIT_SECONDS)
       job_announce(job);
@@ -49,7 +49,7 @@ static void search_main(struct job *job, uint32_t task, double seconds) {
   if (job->task[task].failure == NULL || !job_reduces(job, task) || is_resumed)
     return;
   job->task[task].failure = NULL;
-  job->ending = stop_of(job);
+  job->ending = job_stop(job);
   if (goes_on(job)) {
     job->is_unreduced = true;
     pauses_search_main(job, task, seconds);
@@ -89,8 +89,14 @@ static void resume(struct job *job) {
   uint32_t task;
   enum plan_stage stage;
   if (job_file_take(job, &task, &stage)) {
-    plan_begin(job->plan, &job->plan->task[0]);
-    const char *why = resume_compare(job->checkpoint, job->plan);
+    const uint32_t partitions = job->checkpoint->partitions;
+    const bool fits = partitions == 0 || threads_are_allowed(job->plan, &job->plan->task[task]);
+    plan_begin(job->plan, &job->plan->task[0], partitions);
+    const char *why =
+        fits ? resume_compare(job->checkpoint, job->plan)
+             : "the checkpoint holds a parallel search, which this model does not allow";
+    if (stage == PLAN_MAIN)
+      job->task[task].partitions = partitions;
     if (why != NULL)
       job_refuse(job, why);
     else if (stage == PLAN_FIRST)
@@ -99,7 +105,7 @@ static void resume(struct job *job) {
       search_main(job, task, 0);
   }
   if (checkpoint_is_pending(job->checkpoint))
-    job->ending = stop_of(job) != SEARCH_NO_LIMIT ? stop_of(job) : SEARCH_MEMORY;
+    job->ending = job_stop(job) != SEARCH_NO_LIMIT ? job_stop(job) : SEARCH_MEMORY;
 }
 
 bool runner_run(struct job *job) {

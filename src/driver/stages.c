@@ -95,7 +95,7 @@ static struct plan_obstacle find_obstacle(const struct plan *p, const struct cla
 struct stages_reductions stages_reductions(struct plan *p, const struct plan_task *task) {
   const struct loaded *l = p->loaded;
   struct stages_reductions found = {0};
-  plan_begin(p, task);
+  plan_begin(p, task, 0);
   if (p->o->value[OPTION_REDUCE].given)
     return found;
   struct loaded chosen = {.how = l->how, .checked = l->checked};
@@ -127,14 +127,15 @@ bool stages_may_probe(const struct plan *p) {
   return p->is_automatic && !gives_any(p->o, prevents, sizeof prevents / sizeof *prevents);
 }
 
-/* A search for cycles is depth-first already, so its probes never take the usual order.
- * Partial order reduction can follow one process for as long as its states are new, and so bury
- * an error of another. Random probes therefore do without it. */
-void stages_make_probe(struct search_options *search, uint64_t n) {
+/* A sequential search for cycles is depth-first already, so its probes never take the usual
+ * order. Partial order reduction can follow one process for as long as its states are new, and
+ * so bury an error of another. Random probes therefore do without it. */
+void stages_make_probe(struct search_options *search, uint64_t n, bool is_beside_parallel) {
   static const enum search_siblings siblings[] = {SEARCH_AS_FIRED, SEARCH_REVERSED,
                                                   SEARCH_SHUFFLED};
   search->order.kind = frontier_by_name("dfs");
-  search->order.siblings = siblings[search->engine == NULL ? n % 3 : 1 + n % 2];
+  search->order.siblings =
+      siblings[search->engine == NULL || is_beside_parallel ? n % 3 : 1 + n % 2];
   if (search->order.siblings == SEARCH_SHUFFLED)
     search->reduce.kind = NULL;
   search->store.moves = search->store.allow_lossy = false;

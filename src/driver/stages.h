@@ -20,7 +20,7 @@ bool stages_apply(const struct options *, const struct loaded *);
 struct stages_reductions stages_reductions(struct plan *, const struct plan_task *);
 /* True if the plan may add probes to a task's search. */
 bool stages_may_probe(const struct plan *);
-/* Turns the options of a task's search into those of its n-th probe, from 0 on. */
-void stages_make_probe(struct search_options *, uint64_t n);
+/* Turns the options of a task's sequential search into those of its n-th probe, from 0 on. */
+void stages_make_probe(struct search_options *, uint64_t n, bool is_beside_parallel);
 
 #endif

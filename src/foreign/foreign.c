@@ -60,6 +60,7 @@ static const struct cairn_model *open_program(struct arena *arena, struct diag *
                                         .symbol = "cairn_model",
                                         .abi = CAIRN_MODEL_ABI,
                                         .oldest = FOREIGN_OLDEST,
+                                        .flags = CAIRN_THREAD_SAFE,
                                         .define = order->define,
                                         .n_defines = order->n_defines,
                                         .compiler = order->compiler};
@@ -75,14 +76,18 @@ static const struct cairn_model *open_program(struct arena *arena, struct diag *
   return model;
 }
 
+static uint32_t abi_of(const struct cairn_model *model) {
+  return model->abi & ~CAIRN_THREAD_SAFE;
+}
+
 static const struct cairn_model *take_functions(struct diag *diag,
                                                 const struct foreign_order *order) {
   const struct cairn_model *model = order->functions;
-  if (model->abi <= CAIRN_MODEL_ABI && model->abi >= FOREIGN_OLDEST)
+  if (abi_of(model) <= CAIRN_MODEL_ABI && abi_of(model) >= FOREIGN_OLDEST)
     return model;
   diag_error(diag, (struct span){0},
              "%s: the functions are of another version of cairn/model.h (%u, here %u)",
-             order->source->name, model->abi, CAIRN_MODEL_ABI);
+             order->source->name, abi_of(model), CAIRN_MODEL_ABI);
   return NULL;
 }
 
@@ -92,7 +97,7 @@ static const struct cairn_model *complete(struct arena *arena,
   static const size_t bytes[] = {[FOREIGN_OLDEST] = offsetof(struct cairn_model, print_state),
                                  [CAIRN_MODEL_ABI] = sizeof *model};
   struct cairn_model *all = ARENA_NEW(arena, struct cairn_model);
-  memcpy(all, model, bytes[model->abi]);
+  memcpy(all, model, bytes[abi_of(model)]);
   return all;
 }
 
@@ -133,6 +138,7 @@ void foreign_finish(struct foreign *f, struct arena *arena, const struct foreign
   f->asks = asked->asks;
   f->ts.shape = shape;
   f->ts.self = f;
+  f->ts.is_serial = !(f->model->abi & CAIRN_THREAD_SAFE);
   f->code = foreign_code;
   if (f->model->ends == NULL)
     f->code.ends = NULL;

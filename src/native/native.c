@@ -98,6 +98,7 @@ static struct native *open_shape(struct ir_model *model, const struct ir_actions
     native->ts.shape = shape;
     native->ts.pieces = model->embedded != NULL ? pieces_door(model) : NULL;
     native->ts.memory = model->embedded != NULL ? pieces_memory(model) : NULL;
+    native->ts.is_serial = model->embedded != NULL;
     native->ts.self = options->undo;
     if (options->undo != NULL)
       undo_compiled(options->undo);

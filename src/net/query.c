@@ -7,11 +7,19 @@
 
 /* ---- groups that are not decided yet ---------------------------------------------------- */
 
-static void keep_all(const struct net_queries *q, struct net_query *query, uint32_t n) {
-  query->left = ARENA_ARRAY(q->model->net->arena, n, uint32_t);
-  query->n_left = n;
-  for (uint32_t i = 0; i < n; i++)
-    query->left[i] = i;
+static uint32_t *lists_of(const struct net_queries *q, struct net_findings *f) {
+  return (uint32_t *)(void *)&f->of[q->n];
+}
+
+static uint32_t groups_of(const struct net *net, const struct net_query *query) {
+  return query->kind == NET_STABLE       ? net->n_place_groups
+         : query->kind == NET_QUASI_LIVE ? net->n_transition_groups
+                                         : 0;
+}
+
+/* The answer when no group is left. */
+static enum net_answer exhausted(const struct net_query *query) {
+  return query->kind == NET_STABLE ? NET_FALSE : NET_TRUE;
 }
 
 static bool is_fireable(const struct net_queries *q, uint32_t group, const uint8_t *state) {
@@ -31,17 +39,31 @@ static uint64_t tokens_of(const struct net_queries *q, uint32_t group, const uin
   return tokens;
 }
 
-/* Groups that the marking does not decide stay. */
-static void sieve(const struct net_queries *q, struct net_query *query, const uint8_t *state) {
+/* Groups that the marking does not decide stay. Returns their number. */
+static uint32_t sieve(const struct net_queries *q, const struct net_query *query,
+                      uint32_t *left, uint32_t n_left, const uint8_t *state) {
   uint32_t n = 0;
-  for (uint32_t i = 0; i < query->n_left; i++) {
-    bool stays = query->kind == NET_STABLE ? tokens_of(q, query->left[i], state) ==
-                                                 tokens_of(q, query->left[i], q->initial)
-                                           : !is_fireable(q, query->left[i], state);
+  for (uint32_t i = 0; i < n_left; i++) {
+    bool stays = query->kind == NET_STABLE
+                     ? tokens_of(q, left[i], state) == tokens_of(q, left[i], q->initial)
+                     : !is_fireable(q, left[i], state);
     if (stays)
-      query->left[n++] = query->left[i];
+      left[n++] = left[i];
   }
-  query->n_left = n;
+  return n;
+}
+
+/* Keeps the groups that the other list has too. Returns their number. */
+static uint32_t intersect(uint32_t *left, uint32_t n_left, const uint32_t *other,
+                          uint32_t n_other) {
+  uint32_t n = 0;
+  for (uint32_t i = 0, k = 0; i < n_left; i++) {
+    while (k < n_other && other[k] < left[i])
+      k++;
+    if (k < n_other && other[k] == left[i])
+      left[n++] = left[i];
+  }
+  return n;
 }
 
 static bool is_one_safe(const struct net_queries *q, const uint8_t *state) {
@@ -55,77 +77,116 @@ static bool is_one_safe(const struct net_queries *q, const uint8_t *state) {
 /* ---- one query and one marking --------------------------------------------------------------
  */
 
-static void look(const struct net_queries *q, struct net_query *query, const uint8_t *state) {
+static void look(const struct net_queries *q, const struct net_query *query,
+                 struct net_finding *found, uint32_t *lists, const uint8_t *state) {
   int64_t value = 0;
   switch (query->kind) {
   case NET_POSSIBLE:
     if (net_evaluate(q->model->fire, query->term, state) != 0)
-      query->answer = NET_TRUE;
+      found->answer = NET_TRUE;
     break;
   case NET_ALWAYS:
     if (net_evaluate(q->model->fire, query->term, state) == 0)
-      query->answer = NET_FALSE;
+      found->answer = NET_FALSE;
     break;
   case NET_BOUND:
     value = net_evaluate(q->model->fire, query->term, state);
-    query->number = value > query->number ? value : query->number;
+    found->number = value > found->number ? value : found->number;
     break;
   case NET_ONE_SAFE:
     if (!is_one_safe(q, state))
-      query->answer = NET_FALSE;
+      found->answer = NET_FALSE;
     break;
   default:
-    sieve(q, query, state);
-    if (query->n_left == 0)
-      query->answer = query->kind == NET_STABLE ? NET_FALSE : NET_TRUE;
+    found->n_left = sieve(q, query, lists + query->list, found->n_left, state);
+    if (found->n_left == 0)
+      found->answer = exhausted(query);
   }
 }
 
 /* A place without tokens that change is stable; a transition without any instance left is
  * never enabled. */
-static void begin(const struct net_queries *q, struct net_query *query) {
-  const struct net *net = q->model->net;
-  if (query->kind == NET_STABLE) {
-    keep_all(q, query, net->n_place_groups);
-    for (uint32_t i = 0; i < net->n_place_groups; i++)
-      if (net->place_group[i].n == 0)
-        query->answer = NET_TRUE;
-  } else if (query->kind == NET_QUASI_LIVE) {
-    keep_all(q, query, net->n_transition_groups);
-    for (uint32_t i = 0; i < net->n_transition_groups; i++)
-      if (net->transition_group[i].n == 0)
-        query->answer = NET_FALSE;
-    if (net->n_transition_groups == 0)
-      query->answer = NET_TRUE;
-  }
+static enum net_answer answer_at_once(const struct net *net, const struct net_query *query) {
+  for (uint32_t i = 0; i < groups_of(net, query); i++)
+    if ((query->kind == NET_STABLE ? net->place_group : net->transition_group)[i].n == 0)
+      return query->kind == NET_STABLE ? NET_TRUE : NET_FALSE;
+  return query->kind == NET_QUASI_LIVE && net->n_transition_groups == 0 ? NET_TRUE
+                                                                        : NET_UNKNOWN;
 }
 
 void net_queries_begin(struct net_queries *q, const struct net_model *model,
                        struct net_query *query, uint32_t n) {
-  struct arena *arena = model->net->arena;
-  uint8_t *initial = arena_alloc(arena, model->layout->bytes + 8u);
+  const struct net *net = model->net;
+  uint8_t *initial = arena_alloc(net->arena, model->layout->bytes + 8u);
   *q = (struct net_queries){.model = model, .query = query, .n = n, .initial = initial};
-  q->open = ARENA_ARRAY(arena, n, uint32_t);
   ts_code(&model->ts)->initial(&model->ts, 0, initial);
+  size_t listed = n;
   for (uint32_t i = 0; i < n; i++) {
-    query[i].number = INT64_MIN;
-    query[i].answer = NET_UNKNOWN;
-    begin(q, &query[i]);
+    query[i].list = (uint32_t)listed;
+    listed += groups_of(net, &query[i]);
+  }
+  q->bytes = sizeof *q->known + n * sizeof *q->known->of + listed * sizeof(uint32_t);
+  q->known = arena_alloc(net->arena, q->bytes);
+  q->known->n_open = 0;
+  uint32_t *lists = lists_of(q, q->known);
+  for (uint32_t i = 0; i < n; i++) {
+    query[i].answer = answer_at_once(net, &query[i]);
+    q->known->of[i] =
+        (struct net_finding){INT64_MIN, query[i].answer, groups_of(net, &query[i])};
+    for (uint32_t k = 0; k < q->known->of[i].n_left; k++)
+      lists[query[i].list + k] = k;
     if (query[i].kind < NET_RUNS && query[i].answer == NET_UNKNOWN)
-      q->open[q->n_open++] = i;
+      lists[q->known->n_open++] = i;
   }
 }
 
-bool net_queries_visit(struct net_queries *q, const uint8_t *state) {
-  uint32_t n = 0;
-  for (uint32_t i = 0; i < q->n_open; i++) {
-    struct net_query *query = &q->query[q->open[i]];
-    look(q, query, state);
-    if (query->answer == NET_UNKNOWN)
-      q->open[n++] = q->open[i];
+bool net_queries_look(const struct net_queries *q, struct net_findings *f,
+                      const uint8_t *state) {
+  uint32_t *open = lists_of(q, f), n = 0;
+  bool has_news = false;
+  for (uint32_t i = 0; i < f->n_open; i++) {
+    struct net_finding *found = &f->of[open[i]];
+    const uint32_t n_left = found->n_left;
+    look(q, &q->query[open[i]], found, open, state);
+    has_news |= found->n_left != n_left;
+    if (found->answer == NET_UNKNOWN)
+      open[n++] = open[i];
   }
-  q->n_open = n;
-  return n > 0;
+  has_news |= n != f->n_open || n == 0;
+  f->n_open = n;
+  return has_news;
+}
+
+/* Hands out the answers that are known. False: everything is decided. */
+static bool publish(struct net_queries *q) {
+  for (uint32_t i = 0; i < q->n; i++)
+    if (q->known->of[i].answer != NET_UNKNOWN) {
+      q->query[i].answer = (enum net_answer)q->known->of[i].answer;
+      q->query[i].number = q->known->of[i].number;
+    }
+  return q->known->n_open > 0;
+}
+
+bool net_queries_visit(struct net_queries *q, const uint8_t *state) {
+  return !net_queries_look(q, q->known, state) || publish(q);
+}
+
+bool net_queries_merge(struct net_queries *q, const struct net_findings *f) {
+  const uint32_t *lists = (const uint32_t *)(const void *)&f->of[q->n];
+  uint32_t *open = lists_of(q, q->known), n = 0;
+  for (uint32_t i = 0; i < q->known->n_open; i++) {
+    const struct net_query *query = &q->query[open[i]];
+    const struct net_finding *other = &f->of[open[i]];
+    struct net_finding *known = &q->known->of[open[i]];
+    const uint32_t n_left = known->n_left;
+    known->number = other->number > known->number ? other->number : known->number;
+    known->n_left = intersect(open + query->list, n_left, lists + query->list, other->n_left);
+    known->answer = n_left > 0 && known->n_left == 0 ? exhausted(query) : other->answer;
+    if (known->answer == NET_UNKNOWN)
+      open[n++] = open[i];
+  }
+  q->known->n_open = n;
+  return publish(q);
 }
 
 void net_queries_found(struct net_queries *q, const char *id, bool accepted) {
@@ -138,7 +199,9 @@ void net_queries_end(struct net_queries *q) {
   static const enum net_answer answer[] = {
       [NET_POSSIBLE] = NET_FALSE, [NET_ALWAYS] = NET_TRUE,      [NET_BOUND] = NET_NUMBER,
       [NET_ONE_SAFE] = NET_TRUE,  [NET_QUASI_LIVE] = NET_FALSE, [NET_STABLE] = NET_TRUE};
-  for (uint32_t i = 0; i < q->n_open; i++)
-    q->query[q->open[i]].answer = answer[q->query[q->open[i]].kind];
-  q->n_open = 0;
+  const uint32_t *open = lists_of(q, q->known);
+  for (uint32_t i = 0; i < q->known->n_open; i++)
+    q->known->of[open[i]].answer = answer[q->query[open[i]].kind];
+  q->known->n_open = 0;
+  publish(q);
 }

@@ -31,16 +31,30 @@ struct net_query {
   const struct net_atom *atom;
   bool inverted; /* RUNS: true is the answer if a run is accepted */
   enum net_answer answer;
-  int64_t number;         /* BOUND: the largest so far */
-  uint32_t *left, n_left; /* groups that QUASI_LIVE and STABLE still look at */
+  int64_t number; /* the answer NET_NUMBER */
+  uint32_t list;  /* QUASI_LIVE, STABLE: where its groups begin in the lists of the findings */
+};
+
+struct net_finding { /* of one query */
+  int64_t number;    /* BOUND: the largest so far */
+  uint32_t answer;   /* enum net_answer */
+  uint32_t n_left;   /* groups that QUASI_LIVE and STABLE still look at, ascending */
+};
+
+/* What some markings have shown, without pointers: each thread of a search has a copy. After
+ * the findings come lists of uint32_t: the open queries, then each query's groups. */
+struct net_findings {
+  uint32_t n_open; /* queries that a marking may still decide */
+  struct net_finding of[];
 };
 
 struct net_queries {
   const struct net_model *model;
   struct net_query *query;
-  uint32_t n, n_open; /* open: a marking may still decide them */
-  uint32_t *open;
-  const uint8_t *initial; /* the first marking */
+  uint32_t n;
+  struct net_findings *known; /* of all searches so far, */
+  size_t bytes;               /* and their size */
+  const uint8_t *initial;     /* the first marking */
 };
 
 /* Queries to which no answer is needed from markings are decided at once. All in the net's
@@ -49,6 +63,11 @@ void net_queries_begin(struct net_queries *, const struct net_model *, struct ne
                        uint32_t n);
 /* A marking that was not there before. False: everything is decided. */
 bool net_queries_visit(struct net_queries *, const uint8_t *state);
+/* The same into a copy of `known`; threads may call it at once. True if that brings a decision
+ * nearer, or everything is decided there. */
+bool net_queries_look(const struct net_queries *, struct net_findings *, const uint8_t *state);
+/* Adds a copy to `known`, any number of times. False: everything is decided. */
+bool net_queries_merge(struct net_queries *, const struct net_findings *);
 /* What the search for a claim came to: whether a run is accepted. */
 void net_queries_found(struct net_queries *, const char *id, bool accepted);
 /* All markings were visited: what is open gets its answer. */

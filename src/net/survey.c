@@ -85,14 +85,14 @@ void net_survey_begin(struct net_survey *s, const struct net_model *model) {
       .model = model, .is_wide = is_wide(), .growth = find_growth(model), .from = UINT64_MAX};
   for (uint32_t i = 0; i < net->n_place_groups; i++) {
     s->constant += net->place_group[i].constant;
-    if (net->place_group[i].most_constant > s->most_in_place)
-      s->most_in_place = net->place_group[i].most_constant;
+    if (net->place_group[i].most_constant > s->most.in_place)
+      s->most.in_place = net->place_group[i].most_constant;
   }
-  s->most = s->constant;
+  s->most.in_marking = s->constant;
 }
 
 /* Slots of more than one byte come first. */
-static uint64_t count_wide(struct net_survey *s, const uint8_t *state, uint32_t *most) {
+static uint64_t count_wide(const struct net_survey *s, const uint8_t *state, uint32_t *most) {
   const struct net_layout *layout = s->model->layout;
   uint64_t sum = 0;
   for (uint32_t i = 0; i < layout->n_slots && layout->slot[i].bytes > 1; i++) {
@@ -105,7 +105,8 @@ static uint64_t count_wide(struct net_survey *s, const uint8_t *state, uint32_t 
 }
 
 /* Notes how many tokens a marking has, and the most in a place. Returns the first. */
-static uint64_t survey_all(struct net_survey *s, const uint8_t *state) {
+static uint64_t survey_all(const struct net_survey *s, struct net_most *seen,
+                           const uint8_t *state) {
   enum { FEW = 64 };
   const struct net_layout *layout = s->model->layout;
   uint32_t from = layout->counter_begin, to = layout->counter_end;
@@ -114,16 +115,21 @@ static uint64_t survey_all(struct net_survey *s, const uint8_t *state) {
   struct tally bytes = (wide ? tally_wide : tally_bytes)(state, from, to);
   most = bytes.most > most ? bytes.most : most;
   uint64_t tokens = s->constant + units + bytes.sum + count_wide(s, state, &most);
-  s->most_in_place = most > s->most_in_place ? most : s->most_in_place;
+  seen->in_place = most > seen->in_place ? most : seen->in_place;
   return tokens;
 }
 
-static void note_tokens(struct net_survey *s, uint64_t tokens) {
-  s->most = tokens > s->most ? tokens : s->most;
+static void note_tokens(struct net_most *most, uint64_t tokens) {
+  most->in_marking = tokens > most->in_marking ? tokens : most->in_marking;
 }
 
-void net_survey_state(struct net_survey *s, const uint8_t *state) {
-  note_tokens(s, survey_all(s, state));
+void net_survey_state(const struct net_survey *s, struct net_most *most, const uint8_t *state) {
+  note_tokens(most, survey_all(s, most, state));
+}
+
+void net_survey_merge(struct net_survey *s, const struct net_most *most) {
+  note_tokens(&s->most, most->in_marking);
+  s->most.in_place = most->in_place > s->most.in_place ? most->in_place : s->most.in_place;
 }
 
 /* Places that have no more tokens than before were looked at then. */
@@ -133,12 +139,12 @@ void net_survey_event(struct net_survey *s, const uint8_t *state, uint32_t actio
   uint32_t t = model->fire->transition[action];
   const struct net_arcs *out = &model->net->out;
   if (from != s->from) {
-    s->tokens = survey_all(s, state) - (uint64_t)s->growth[action];
+    s->tokens = survey_all(s, &s->most, state) - (uint64_t)s->growth[action];
     s->from = from;
   }
-  note_tokens(s, s->tokens + (uint64_t)s->growth[action]);
+  note_tokens(&s->most, s->tokens + (uint64_t)s->growth[action]);
   for (uint32_t k = out->start[t]; k < out->start[t + 1]; k++) {
     uint32_t tokens = net_tokens(model->layout, out->at[k].place, state);
-    s->most_in_place = tokens > s->most_in_place ? tokens : s->most_in_place;
+    s->most.in_place = tokens > s->most.in_place ? tokens : s->most.in_place;
   }
 }

@@ -97,11 +97,16 @@ static bool digits(const char *text, uint64_t *number, const char **end) {
   return c != text;
 }
 
+/* Where the argument is "N|auto", auto is the number 0. */
 static bool take_number(struct options *o, const struct option_entry *e, const char *text,
                         struct option_value *value) {
+  const bool has_auto = strcmp(e->argument, "N|auto") == 0;
   const char *end;
+  if (has_auto && strcmp(text, "auto") == 0)
+    return true;
   if (!digits(text, &value->number, &end) || *end != '\0')
-    return options_wrong(o, "--%s needs a number, not '%.60s'", e->name, text);
+    return options_wrong(o, "--%s needs a number%s, not '%.60s'", e->name,
+                         has_auto ? " or auto" : "", text);
   if (value->number < e->low || value->number > e->high)
     return options_wrong(o, "--%s must be from %llu to %llu, not '%.30s'", e->name,
                          (unsigned long long)e->low, (unsigned long long)e->high, text);

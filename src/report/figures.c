@@ -174,9 +174,13 @@ static void print_runs(const struct outcome *run, FILE *out) {
     return;
   for (uint32_t i = 0; i < run->n_runs; i++) {
     const struct outcome_run *r = &run->run[i];
-    fprintf(out, "run %-8u%s states with seed %llu, %s expected omitted%s\n", i + 1,
-            number_grouped(r->stored).at, (unsigned long long)r->seed,
-            number_rough(r->wrong_matches).at, r->complete ? "" : " (cut short)");
+    if (r->is_overtaken)
+      fprintf(out, "run %-8uat least %s states with seed %llu (stopped by another run)\n",
+              i + 1, number_grouped(r->stored).at, (unsigned long long)r->seed);
+    else
+      fprintf(out, "run %-8u%s states with seed %llu, %s expected omitted%s\n", i + 1,
+              number_grouped(r->stored).at, (unsigned long long)r->seed,
+              number_rough(r->wrong_matches).at, r->complete ? "" : " (cut short)");
   }
   fputs("all runs    ", out);
   print_percent(outcome_union_coverage(run), out);
@@ -235,6 +239,28 @@ static void print_states(const struct outcome *run, bool all, FILE *out) {
                 : "");
 }
 
+static void print_threads(const struct outcome *run, bool all, FILE *out) {
+  const struct search_parallel *p = &run->result->parallel;
+  if (run->runs_at_once > 1)
+    fprintf(out, "threads     %u, each with a run of its own\n", run->runs_at_once);
+  if (p->partitions == 0)
+    return;
+  fprintf(out, "threads     %u", p->threads);
+  if (p->partitions != p->threads)
+    fprintf(out, ", for %u partitions", p->partitions);
+  fputc('\n', out);
+  if (!all)
+    return;
+  fprintf(out, "exchange    %s event%s crossed partitions; %s in %s round%s\n",
+          number_grouped(p->crossed).at, number_plural(p->crossed), number_bytes(p->bytes).at,
+          number_grouped(p->rounds).at, number_plural(p->rounds));
+  fprintf(out,
+          "balance     %s state%s in the largest partition; %s of %s units of work on the "
+          "critical path\n",
+          number_grouped(p->largest).at, number_plural(p->largest),
+          number_grouped(p->critical).at, number_grouped(p->work).at);
+}
+
 static void print_time(const struct outcome *run, bool all, FILE *out) {
   if (!all) {
     fprintf(out, "time        %s\n", number_seconds(run->totals.seconds).at);
@@ -264,6 +290,7 @@ void outcome_print_figures(const struct outcome *run, bool all, FILE *out) {
   print_estimate(run, out);
   print_runs(run, out);
   print_memory(run, all, out);
+  print_threads(run, all, out);
   print_time(run, all, out);
   if (run->plan != NULL)
     plan_report_print(run->plan, out);

@@ -153,12 +153,16 @@ static void write_estimate(struct json *json, const struct outcome *run) {
     json_real(json, "union_coverage", outcome_union_coverage(run));
   else
     json_null(json, "union_coverage");
+  json_unsigned(json, "runs_at_once", run->runs_at_once > 1 ? run->runs_at_once : 1);
   json_array(json, "runs", true);
   for (uint32_t i = 0; i < run->n_runs; i++) {
     json_object(json, NULL, true);
     json_unsigned(json, "seed", run->run[i].seed);
     json_unsigned(json, "stored", run->run[i].stored);
-    json_real(json, "expected_wrong_matches", run->run[i].wrong_matches);
+    if (run->run[i].is_overtaken)
+      json_null(json, "expected_wrong_matches");
+    else
+      json_real(json, "expected_wrong_matches", run->run[i].wrong_matches);
     json_bool(json, "complete", run->run[i].complete);
     json_close_object(json);
   }
@@ -365,6 +369,24 @@ static void write_checkpoints(struct json *json, const struct outcome_checkpoint
   json_close_object(json);
 }
 
+static void write_parallel(struct json *json, const struct search_result *r) {
+  if (r == NULL || r->parallel.partitions == 0) {
+    json_null(json, "parallel");
+    return;
+  }
+  const struct search_parallel *p = &r->parallel;
+  json_object(json, "parallel", true);
+  json_unsigned(json, "partitions", p->partitions);
+  json_unsigned(json, "threads", p->threads);
+  json_unsigned(json, "rounds", p->rounds);
+  json_unsigned(json, "crossed_events", p->crossed);
+  json_unsigned(json, "bytes", p->bytes);
+  json_unsigned(json, "largest_partition", p->largest);
+  json_unsigned(json, "work", p->work);
+  json_unsigned(json, "critical_work", p->critical);
+  json_close_object(json);
+}
+
 void outcome_write_json(const struct outcome *run, FILE *file) {
   struct json json;
   const struct search_result *r = run->result;
@@ -406,6 +428,7 @@ void outcome_write_json(const struct outcome *run, FILE *file) {
   json_string(&json, "store", run->store);
   write_stores(&json, r);
   write_checkpoints(&json, &run->checkpoints);
+  write_parallel(&json, r);
   json_string(&json, "compiler", run->compiler);
   json_string(&json, "trail", run->trail_file);
   json_close_object(&json);

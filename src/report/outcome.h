@@ -31,6 +31,8 @@ struct outcome_run {
   uint64_t seed, stored;
   double wrong_matches; /* expected */
   bool complete;        /* no limit cut it short */
+  bool
+      is_overtaken; /* by another run of a swarm: `stored` is a lower bound, the rest unknown */
 };
 
 /* Of nets: the most tokens that were seen. */
@@ -116,6 +118,7 @@ struct outcome {
   const struct outcome_run *run;    /* result is that of the one which found an error, else
                                      * of the one that stored most */
   uint32_t n_runs;                  /* 0 or 1: there was no repetition */
+  uint32_t runs_at_once;            /* more than 1 in a swarm */
 };
 
 /* Derives the verdict from the result, the unchecked properties and the doubt.

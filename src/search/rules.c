@@ -6,7 +6,8 @@
  */
 #include "search/rules.h"
 
-#include "search/engine.h"
+#include "search/rules_cycles.h"
+#include "search/rules_threads.h"
 #include "search/rules_traits.h"
 
 /* ---- conditions -------------------------------------------------------------------- */
@@ -95,14 +96,6 @@ static bool progress_without_use(const struct rules_case *c) {
 static bool chains_without_use(const struct rules_case *c) {
   const struct forget_kind *kind = c->search->forget.kind;
   return c->search->forget.chain && (kind == NULL || !rules_drops(kind));
-}
-
-static unsigned engine_needs(const struct rules_case *c) {
-  return c->search->engine == NULL ? 0 : c->search->engine->needs;
-}
-
-static bool looks_for_cycles(const struct rules_case *c) {
-  return (engine_needs(c) & ENGINE_CYCLES) != 0;
 }
 
 static bool never_moves(const struct rules_case *c) {
@@ -207,50 +200,8 @@ static bool merges_what_counts(const struct rules_case *c) {
   return (c->asked & RULES_MERGED) && (c->asked & RULES_COUNTS);
 }
 
-static bool cycles_without_runs(const struct rules_case *c) {
-  return (c->asked & RULES_CYCLES) && (c->asked & RULES_STATES);
-}
-
 static bool deadlocks_without_states(const struct rules_case *c) {
   return (c->asked & RULES_DEADLOCKS) && (c->asked & RULES_RUNS_ONLY);
-}
-
-static bool cycles_without_path(const struct rules_case *c) {
-  return (engine_needs(c) & ENGINE_PATH) && !rules_is_path(c->search->order.kind);
-}
-
-static bool cycles_out_of_order(const struct rules_case *c) {
-  return (engine_needs(c) & ENGINE_AFTER) && !rules_is_numbered(c->search->order.kind);
-}
-
-static bool cycles_without_bits(const struct rules_case *c) {
-  return (engine_needs(c) & ENGINE_BITS) && !rules_keeps_bits(c->search->store.kind);
-}
-
-static bool cycles_without_states(const struct rules_case *c) {
-  return (engine_needs(c) & ENGINE_GETS) && !(c->search->store.kind->has & STORE_GETS);
-}
-
-static bool cycles_without_numbers(const struct rules_case *c) {
-  return (engine_needs(c) & ENGINE_NUMBERS) && !rules_numbers(c->search->store.kind);
-}
-
-static bool fairness_not_judged(const struct rules_case *c) {
-  return looks_for_cycles(c) && c->search->fairness != SEARCH_UNFAIR &&
-         !(engine_needs(c) & ENGINE_FAIR);
-}
-
-static bool cycles_and_forgets(const struct rules_case *c) {
-  return looks_for_cycles(c) && c->search->forget.kind != NULL;
-}
-
-static bool cycles_and_reduces(const struct rules_case *c) {
-  return looks_for_cycles(c) && leaning(c) != NULL;
-}
-
-static bool fairness_and_reduces(const struct rules_case *c) {
-  return looks_for_cycles(c) && c->search->fairness != SEARCH_UNFAIR &&
-         c->search->reduce.kind != NULL;
 }
 
 /* ---- the table --------------------------------------------------------------------- */
@@ -458,6 +409,37 @@ const struct rule rules[] = {
      "skips some of them",
      "leave out one of them", "--ltl []<>x==0 --fairness weak --reduce por",
      "--ltl []<>x==0 --reduce por", false},
+
+    {"threads, model", threads_and_serial,
+     "--threads needs a thread-safe model, which one with embedded C is not, and one in C only "
+     "if it declares CAIRN_THREAD_SAFE",
+     "use --threads 1 or auto", "--threads 2 --allow-c", "--threads auto --allow-c", false},
+    {"threads, checks", threads_and_checks, "--self-check and --check run on one thread",
+     "leave out one of them", "--threads 2 --self-check", "--self-check", false},
+    {"threads, fairness", threads_and_fairness,
+     "--fairness needs strongly connected components, which are computed on one thread",
+     "use --threads 1 or auto", "--threads 2 --ltl []<>x==0 --fairness weak --plan none",
+     "--ltl []<>x==0 --fairness weak", false},
+    {"threads, cycles", threads_and_path,
+     "--cycles {cycles} needs the stack of a depth-first search, which threads cannot share",
+     "use --cycles owcty, or --threads 1", "--threads 2 --ltl []<>x==0 --cycles ndfs",
+     "--threads 2 --ltl []<>x==0 --cycles owcty", false},
+    {"threads, order", threads_without_levels,
+     "threads search level by level, which --order {order} does not do",
+     "use --order {orders with levels}, --threads 1, or --runs with a lossy store",
+     "--threads 2 --order dfs", "--threads 2 --order bfs", false},
+    {"threads, store", threads_and_whole_store,
+     "--store {store} relates each state to others, so it cannot be partitioned among threads",
+     "use --store {stores that split}, or --threads 1", "--threads 2 --store comback",
+     "--threads 2 --store tree", false},
+    {"threads, reduction", threads_and_leaning,
+     "--reduce {reduction} depends on how a state was reached, which threads do not tell each "
+     "other",
+     "use --reduce por, or --threads 1", "--threads 2 --reduce edge-lean",
+     "--threads 2 --reduce por", false},
+    {"threads, forgetting", threads_and_forgets,
+     "--forget {forget} decides by states that other threads may own", "leave out one of them",
+     "--threads 2 --forget in-degree", "--forget in-degree", false},
     {0}};
 
 _Static_assert(sizeof rules / sizeof *rules <= 64, "a bit for each");

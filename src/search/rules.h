@@ -34,7 +34,9 @@ enum rules_asked {
   RULES_DOUBTED = 8192,   /* facts of a reduction are tested, and it is made */
   RULES_NAMED = 16384,    /* formulas or claims of the model to be asked */
   RULES_FORWARD = 32768,  /* it is known that the model, or the product, cannot go backward */
-  RULES_PILOT = 65536     /* it is to assume what a first search observes */
+  RULES_PILOT = 65536,    /* it is to assume what a first search observes */
+  RULES_SWARM = 131072,   /* its runs are made side by side */
+  RULES_SERIAL = 262144   /* it is known that the model is not thread-safe */
 };
 
 struct rule {

@@ -71,6 +71,14 @@ static const char *numbering(uint32_t i) {
   return store_if(i, rules_numbers);
 }
 
+static const char *splitting(uint32_t i) {
+  return store_if(i, rules_splits);
+}
+
+static const char *with_levels(uint32_t i) {
+  return order_if(i, rules_has_levels);
+}
+
 static const char *fair(uint32_t i) {
   return engines[i] == NULL                       ? NULL
          : (engines[i]->needs & ENGINE_FAIR) != 0 ? engines[i]->name
@@ -148,6 +156,8 @@ static const struct {
              {"stores with bits", with_bits},
              {"stores that give back", giving_back},
              {"stores that number", numbering},
+             {"stores that split", splitting},
+             {"orders with levels", with_levels},
              {"engines that judge fairness", fair},
              {"orders with parents", with_parents},
              {"orders with a stack", with_stack},

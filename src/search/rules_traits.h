@@ -74,6 +74,17 @@ static inline bool rules_is_numbered(const struct frontier_kind *order) {
   return (order->traits & FRONTIER_NUMBERED) != 0;
 }
 
+static inline bool rules_has_levels(const struct frontier_kind *order) {
+  return (order->traits & FRONTIER_LEVELS) != 0 && rules_is_numbered(order);
+}
+
+/* A store can be partitioned by hash unless it rebuilds states from others, or is exact without
+ * keeping them one by one: such a store lives on what neighbouring states share. */
+static inline bool rules_splits(const struct store_kind *store) {
+  return !(store->has & STORE_REBUILDS) &&
+         ((store->has & STORE_GETS) || !(store->has & STORE_EXACT));
+}
+
 static inline bool rules_keeps_bits(const struct store_kind *store) {
   return (store->has & STORE_KEEPS_BITS) != 0;
 }

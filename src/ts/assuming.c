@@ -50,6 +50,7 @@ struct ts *assuming_open(const struct ts *inner, const struct observed *observed
   if (a == NULL)
     return NULL;
   forward_open(&a->forward, inner);
+  a->forward.ts.is_serial = true;
   a->forward.code.successors = successors;
   a->forward.code.n_predecessors = n_predecessors;
   a->observed = observed;

@@ -103,5 +103,6 @@ void forward_open(struct forward *f, const struct ts *inner) {
   f->ts.self = f;
   f->ts.remembers = inner->remembers;
   f->ts.memory = inner->memory;
+  f->ts.is_serial = inner->is_serial;
   atomic_init(&f->ts.code, &f->code);
 }

@@ -279,6 +279,9 @@ struct ts {
    * (ts/unmatched.h): a search begins with nothing. NULL: there is none. */
   struct ts *remembers;
   struct ts_memory *memory; /* ts/memory.h; NULL: the model has none */
+  /* Its code keeps something between calls, so only one thread may search it. Otherwise any
+   * number of threads may call it at once, each with its own batch. */
+  bool is_serial;
 };
 
 static inline const struct ts_code *ts_code(const struct ts *ts) {

@@ -278,6 +278,7 @@ static void take_over(struct unmatched *u, const struct ts *inner) {
   code->n_sources = NULL;
   u->forward.ts.shape = &u->shape;
   u->forward.ts.remembers = &u->forward.ts;
+  u->forward.ts.is_serial = true;
 }
 
 static bool open_shape(struct unmatched *u, const struct ts_shape *shape) {

@@ -72,7 +72,13 @@ for order in ["bfs", "dfs"]:
     CASES.append(("lossy-%s" % order, "counters", 48, ["--allow-lossy", "--order", order], None, False))
     CASES.append(("auto-200M-%s" % order, "counters", 200, ["--order", order], None, False))
     CASES.append(("full-200M-%s" % order, "long", 200, ["--store", "full", "--order", order], None, False))
+for store in ["auto", "full", "tree", "collapse", "compact", "bitstate:3"]:
+    for threads in ["2", "8"]:
+        CASES.append(("threads-%s-%s" % (threads, store), "long", 64, ["--store", store, "--threads", threads], None,
+                      store == "full"))
 CASES += [
+    ("threads-close", "long", 24, ["--store", "full", "--threads", "4"], "close", True),
+    ("swarm-close", "chain", 32, ["--store", "bitstate:3,2M", "--runs", "4", "--threads", "4"], "close", True),
     ("store-hits", "counters", 24, ["--store", "full"], "store", True),
     ("auto-small", "long", 14, [], "no more", True),
     ("auto-small-dfs", "long", 14, ["--order", "dfs"], "no more", True),

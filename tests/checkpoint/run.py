@@ -66,6 +66,11 @@ WAYS = [
     (PAIRS, "--cycles ndfs --ltl %s --store tree" % HOLDS),
     (PAIRS, "--cycles scc --fairness weak --ltl %s" % HOLDS),
     (PAIRS, "--cycles owcty --ltl %s --store comback" % HOLDS),
+    (ROUND, "--threads 2"),
+    (ROUND, "--threads 3 --store tree"),
+    (ROUND, "--threads 2 --store auto --move-after 20000"),
+    (PAIRS, "--threads 2 --reduce por"),
+    (PAIRS, "--threads 2 --cycles owcty --ltl %s" % HOLDS),
 ]
 
 
@@ -73,7 +78,7 @@ def kinds(words):
     """What a way is an example of: orders, stores and so on, without their parameters."""
     words = words.split()
     return {(option, value.split(":")[0].split(",")[0]) for option, value in zip(words, words[1:])
-            if option in ("--order", "--store", "--reduce", "--forget", "--cycles")}
+            if option in ("--order", "--store", "--reduce", "--forget", "--cycles", "--threads")}
 
 
 def few_ways():

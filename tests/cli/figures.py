@@ -56,6 +56,21 @@ def check_shares_are_parts(t):
         assert float(share[1]) <= 100, said
 
 
+def check_figures_of_threads(t):
+    """With N partitions an event stays where it is once in N times, and each partition gets its part of the states."""
+    t.file("m.dve", GRID)
+    assert t.check("m.dve")["parallel"] is None and "threads" not in t.run("check", "-v", "m.dve").stdout
+    for n in [2, 4]:
+        answer = t.check("--threads", str(n), "m.dve")
+        p = answer["parallel"]
+        assert p["partitions"] == p["threads"] == n and p["rounds"] >= answer["levels"], p
+        assert abs(p["crossed_events"] / answer["events"] - (n - 1) / n) < 0.1 and p["bytes"] > p["crossed_events"], p
+        assert STATES / n <= p["largest_partition"] < 1.25 * STATES / n, p
+        said = t.run("check", "-v", "--threads", str(n), "m.dve").stdout
+        assert f"\nthreads     {n}\nexchange    {p['crossed_events']:,} events" in said, said
+        assert f"{p['critical_work']:,} of {p['work']:,} units" in said, said
+
+
 def check_an_estimate_is_not_called_exact(t):
     t.file("m.dve", GRID)
     said = t.run("check", "-q", "--order", "alt:4,4", "--forget", "cache,size=800", "--max-visits", "0", "m.dve").stdout

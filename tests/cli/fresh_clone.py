@@ -58,6 +58,9 @@ def walk(w):
     (w.folder / "work").mkdir()
     status, shown = w.run(str(w.folder / "first" / "bin" / "cairn"), "check", "--quiet", str(w.clone / "models" / "peterson.dve"), where=w.folder / "work")
     w.expect("the installed program runs", status == 0 and shown.startswith("verified"), shown)
+    status, shown = w.run(str(w.folder / "first" / "bin" / "cairn"), "check", "--threads", "2",
+                          str(w.clone / "models" / "peterson.dve"), where=w.folder / "work")
+    w.expect("it runs on two threads", status == 0 and "20 states (exact)" in shown and "threads     2" in shown, shown)
     status, shown = w.run(sys.executable, "tests/docs/run.py", "--cairn", str(w.clone / "build" / "cairn"), "--source", str(w.clone), "README.md")
     w.expect("what the README says", status == 0, shown)
     for test in ("newcomer", "widths", "trails"):

@@ -98,7 +98,7 @@ class Test:
     def __init__(self, cairn, source, folder):
         self.cairn, self.source, self.folder = cairn, source, folder
         self.started = []
-        self.environment = dict(os.environ, XDG_CACHE_HOME=str(folder / "cache"), TERM="xterm")
+        self.environment = dict(os.environ, XDG_CACHE_HOME=str(folder / "cache"), TERM="xterm", CAIRN_CPUS="1")
         self.environment.pop("NO_COLOR", None)
 
     def file(self, name, text):

@@ -20,6 +20,7 @@ process Q { byte y; state a; init a; trans a -> a { guard y < 3; effect y = y + 
 system async;
 """
 PROMELA = "byte x; active proctype P() { do :: x = (x + 1) % 5 od }\n"
+EMBEDDED = "byte x; active proctype P() { c_code { now.x = 1; } }\n"
 
 RULE = re.compile(r"^- \d+\. \*\*(.+)\*\*: (.+)\.\n  Refused: `(.*)`\. Instead: (?:`(.+)`|no option)\.$",
                   re.MULTILINE)
@@ -50,8 +51,11 @@ def main():
     with tempfile.TemporaryDirectory() as folder:
         (Path(folder) / "m.dve").write_text(MODEL)
         (Path(folder) / "m.pml").write_text(PROMELA)
+        (Path(folder) / "c.pml").write_text(EMBEDDED)
         for name, sentence, refused, instead in found:
             model = "m.pml" if "--no-deadlock" in refused else "m.dve"  # where deadlocks are errors
+            if "--allow-c" in refused:
+                model = "c.pml"
             if "--token-bits" in refused:
                 model = source.resolve() / "models/philosophers.pnml"
             done = run(cairn, "check", *refused.split(), model, cwd=folder)

@@ -17,7 +17,7 @@ class Workspace:
         self.cairn, self.folder = Path(cairn).resolve(), folder
 
     def execute(self, *command):
-        environment = dict(os.environ, XDG_CACHE_HOME=str(self.folder / "cache"))
+        environment = dict(os.environ, XDG_CACHE_HOME=str(self.folder / "cache"), CAIRN_CPUS="1")
         return subprocess.run(command, cwd=self.folder, env=environment, stdin=subprocess.DEVNULL,
                               capture_output=True, text=True, timeout=120)
 

@@ -7,7 +7,9 @@ plc.4 the two tables differ, and beem-own.tsv is right.
 
     run.py [--cairn PROGRAM] [--most STATES] [--compilers tcc,cc] [--cc-some N]
            [--orders bfs,dfs] [--store STORE] [--move-after N,N [--move-most STATES]] [--jobs N]
-           [--table FILE] [MODEL...]
+           [--threads N] [--table FILE] [MODEL...]
+
+--threads: for the breadth-first runs.
 
 --move-after: of `auto` too, with the states moved to the next store after that many;
 --move-most: only of models of at most that many states.
@@ -62,11 +64,12 @@ def read_reference():
     return reference
 
 
-def differences(cairn, path, want, order, compiler, store, move_after):
+def differences(cairn, path, want, order, compiler, store, move_after, threads):
     """What differs, as sentences, and the seconds it took."""
     begin = time.monotonic()
     p = subprocess.run([cairn, "check", path, "--order", order, "--compiler", compiler,
                         *(["--store", "auto", "--move-after", move_after] if move_after else ["--store", store]),
+                        "--threads", threads if order == "bfs" else "1",
                         "--keep-going", "--trail", os.devnull, "--json", "-"],
                        capture_output=True, text=True, timeout=1800)
     seconds = time.monotonic() - begin
@@ -109,6 +112,7 @@ def arguments():
     parser.add_argument("--store", default="full")
     parser.add_argument("--move-after", default="")
     parser.add_argument("--move-most", type=int, default=0)
+    parser.add_argument("--threads", default="1")
     parser.add_argument("--jobs", type=int, default=2)
     parser.add_argument("--table", help="write model, order, compiler, seconds, result as TSV")
     parser.add_argument("models", nargs="*")
@@ -131,7 +135,7 @@ def main():
     def one(run):
         path, want = reference[run[0]]
         try:
-            return differences(args.cairn, path, want, run[1], run[2], args.store, run[3])
+            return differences(args.cairn, path, want, run[1], run[2], args.store, run[3], args.threads)
         except (subprocess.TimeoutExpired, ValueError, KeyError) as why:
             return ["%s: %s" % (type(why).__name__, str(why)[:200])], 0.0
 

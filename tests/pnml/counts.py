@@ -2,7 +2,7 @@
 """Compares counts of Petri nets with the reference table.
 
     counts.py [--cairn PROGRAM] [--least STATES] [--most STATES] [--orders bfs,dfs]
-              [--stores full,tree] [--memory SIZE] [--jobs N] [--verbose] [NET…]
+              [--stores full,tree] [--memory SIZE] [--threads N] [--jobs N] [--verbose] [NET…]
 
 Every net of reference/pnml.tsv whose number of markings is known: markings, arcs (events),
 markings without successors, the most tokens in a place and in a marking, and the levels of
@@ -49,7 +49,7 @@ def wanted(row):
 def check(args, path, order, store, bits=None):
     command = [args.cairn, "check", path, "--property", "safety", "--keep-going", "--order", order, "--store", store,
                *(["--memory", args.memory] if args.memory else []), *(["--token-bits", bits] if bits else []),
-               "--trail", os.devnull, "--json", "-"]
+               "--threads", args.threads if order == "bfs" else "1", "--trail", os.devnull, "--json", "-"]
     try:
         p = subprocess.run(command, capture_output=True, text=True, errors="replace", timeout=args.timeout)
     except subprocess.TimeoutExpired:
@@ -95,7 +95,8 @@ def plan(args):
 
 
 def main():
-    args = arguments("nets", least=0, most=None, orders="bfs", stores="full", memory=None, timeout=600, jobs=1)
+    args = arguments("nets", least=0, most=None, orders="bfs", stores="full", memory=None, timeout=600, jobs=1,
+                     threads="1")
     count = {"same": 0, "differs": 0, "skipped": 0}
     with concurrent.futures.ThreadPoolExecutor(args.jobs) as pool:
         runs = list(plan(args))

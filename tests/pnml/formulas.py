@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Compares answers to formulas of the Model Checking Contest with the verdicts it agreed on.
 
-    formulas.py [--cairn PROGRAM] [--most STATES] [--timeout N] [--jobs N] [--verbose] [NET…]
+    formulas.py [--cairn PROGRAM] [--most STATES] [--timeout N] [--threads N] [--jobs N] [--verbose] [NET…]
 
 Every net of reference/mcc-oracle.tsv whose number of markings is known and at most --most:
 all its files of formulas and all questions that have a name, each file in one search.
@@ -29,7 +29,7 @@ def run(args, instance, path, examination, verdicts):
     if examination not in NAMED and not os.path.exists(query):
         count["left out"] = len(verdicts)
         return count, said
-    command = [args.cairn, "check", path, "--queries", query, "--quiet"]
+    command = [args.cairn, "check", path, "--queries", query, "--quiet", "--threads", args.threads]
     try:
         p = subprocess.run(command, capture_output=True, text=True, errors="replace", timeout=args.timeout)
     except subprocess.TimeoutExpired:
@@ -66,7 +66,7 @@ def plan(args):
 
 
 def main():
-    args = arguments("nets", most=2000000, timeout=600, jobs=1)
+    args = arguments("nets", most=2000000, timeout=600, jobs=1, threads="1")
     total = {"same": 0, "differs": 0, "not answered": 0, "left out": 0}
     ltl = 0
     with concurrent.futures.ThreadPoolExecutor(args.jobs) as pool:

@@ -2,7 +2,8 @@
 """Compares counts of real Promela models with those of Spin.
 
     counts.py [--cairn PROGRAM] [--least STATES] [--most STATES] [--orders bfs,dfs]
-              [--stores full,tree] [--compilers tcc,cc] [--memory SIZE] [--jobs N] [--verbose] [MODEL…]
+              [--stores full,tree] [--compilers tcc,cc] [--memory SIZE] [--jobs N] [--verbose]
+              [--threads N] [MODEL…]
 
 Every row of reference/promela-unreduced.tsv: stored states, and transitions (events + 1,
 for Spin counts reaching the initial state), for every order, store and compiler, all
@@ -11,7 +12,7 @@ the first one of a depth-first search. Skipped, and named: models
 rows whose run of Spin ended early (kind "runtime: …"), and those of KNOWN below. The largest come last.
 The tables and models are in the
 folder CAIRN_SHARED (default ../shared beside the sources); without it everything is
-skipped, and says so.
+skipped, and says so. --threads applies to the breadth-first runs.
 """
 import concurrent.futures
 import itertools
@@ -40,7 +41,10 @@ def run(args, row, order, store, compiler):
         return "skipped", "known to differ: " + KNOWN[row["file"]]
     command = [args.cairn, "check", path, *row["defines"].split(), "--allow-c", "--property", "safety", "--keep-going", "--order", order, "--store", store,
                *(["--memory", args.memory] if args.memory else []), "--compiler", compiler, "--trail", os.devnull, "--json", "-"]
-    p = subprocess.run(command, capture_output=True, text=True, errors="replace", timeout=3600)
+    threads = ["--threads", args.threads] if order == "bfs" else []
+    p = subprocess.run(command + threads, capture_output=True, text=True, errors="replace", timeout=3600)
+    if p.returncode == 2 and "--threads needs a thread-safe model" in p.stderr:
+        return "skipped", "embedded C runs on one thread"
     if p.returncode not in (0, 1, 3) or "{" not in p.stdout:
         return "differs", "exit status %d: %s" % (p.returncode, (p.stderr or p.stdout).strip()[:400])
     answer = json.loads(p.stdout[p.stdout.index("{"):])
@@ -75,7 +79,8 @@ def plan(args):
 
 
 def main():
-    args = arguments("models", least=0, most=None, orders="bfs,dfs", stores="auto", compilers="tcc", memory=None, jobs=2)
+    args = arguments("models", least=0, most=None, orders="bfs,dfs", stores="auto", compilers="tcc", memory=None, jobs=2,
+                     threads="1")
     count, named = {"same": 0, "differs": 0, "skipped": 0}, set()
     with tempfile.TemporaryDirectory() as cache, concurrent.futures.ThreadPoolExecutor(args.jobs) as pool:
         os.environ["XDG_CACHE_HOME"] = cache

@@ -13,6 +13,7 @@
 #include "base/text.h"
 
 #include <pthread.h>
+#include <sched.h>
 #include <setjmp.h>
 #include <signal.h>
 #include <stdarg.h>
@@ -245,6 +246,48 @@ static void test_machine(void **state) {
   assert_int_equal(machine_free_memory(root), 8000 * 1024);
   remove_tree(root);
   assert_true(machine_own_memory() > 4096);
+}
+
+/* The quota can only lower what the affinity allows, so this shows less on a machine with one
+ * CPU. */
+static void test_machine_cpus(void **state) {
+  (void)state;
+  char root[] = "/tmp/cairn-machine-XXXXXX";
+  assert_non_null(mkdtemp(root));
+  const uint32_t all = machine_cpus(root), two = all < 2 ? all : 2;
+  assert_true(all >= 1);
+  put_file(root, "/proc/self/cgroup", "0::/a/b\n");
+  put_file(root, "/sys/fs/cgroup/a/b/cpu.max", "max 100000\n");
+  assert_int_equal(machine_cpus(root), all);
+  put_file(root, "/sys/fs/cgroup/a/b/cpu.max", "150000 100000\n");
+  assert_int_equal(machine_cpus(root), two);
+  put_file(root, "/sys/fs/cgroup/a/cpu.max", "100000 100000\n");
+  assert_int_equal(machine_cpus(root), 1);
+  put_file(root, "/sys/fs/cgroup/a/cpu.max", "1000 100000\n");
+  assert_int_equal(machine_cpus(root), 1);
+  put_file(root, "/sys/fs/cgroup/a/cpu.max", "1000 0\n");
+  assert_int_equal(machine_cpus(root), two);
+  /* Version 1, in a container that sees only the top. */
+  put_file(root, "/proc/self/cgroup", "4:cpuset:/x\n3:cpuacct,cpu:/docker/1\n");
+  put_file(root, "/sys/fs/cgroup/cpu/cpu.cfs_period_us", "50000\n");
+  put_file(root, "/sys/fs/cgroup/cpu/cpu.cfs_quota_us", "-1\n");
+  assert_int_equal(machine_cpus(root), all);
+  put_file(root, "/sys/fs/cgroup/cpu/cpu.cfs_quota_us", "100000\n");
+  assert_int_equal(machine_cpus(root), two);
+  put_file(root, "/sys/fs/cgroup/cpu/cpu.cfs_quota_us", "50000\n");
+  assert_int_equal(machine_cpus(root), 1);
+  put_file(root, "/proc/self/cgroup", "4:cpuset:/x\n2:cpuacct:/x\n");
+  assert_int_equal(machine_cpus(root), all);
+  remove_tree(root);
+
+  cpu_set_t before, one;
+  if (sched_getaffinity(0, sizeof before, &before) != 0)
+    return;
+  CPU_ZERO(&one);
+  CPU_SET((size_t)sched_getcpu(), &one);
+  assert_int_equal(sched_setaffinity(0, sizeof one, &one), 0);
+  assert_int_equal(machine_cpus(root), 1);
+  assert_int_equal(sched_setaffinity(0, sizeof before, &before), 0);
 }
 
 static void test_arena(void **state) {
@@ -701,29 +744,14 @@ static void test_array_grows(void **state) {
 
 int main(void) {
   const struct CMUnitTest tests[] = {
-      TEST(test_budget_counts),
-      TEST(test_budget_limit),
-      TEST(test_budget_injection),
-      TEST(test_budget_remap),
-      TEST(test_budget_threads),
-      TEST(test_array_grows),
-      TEST(test_machine),
-      TEST(test_arena),
-      TEST(test_arena_guard),
-      TEST(test_arena_inside),
-      TEST(test_phase),
-      TEST(test_text),
-      TEST(test_source_places),
-      TEST(test_source_squeeze),
-      TEST(test_source_read),
-      TEST(test_source_pipe),
-      TEST(test_diag_excerpt),
-      TEST(test_diag_long_line),
-      TEST(test_diag_messages),
-      TEST(test_diag_long_message),
-      TEST(test_diag_closest),
-      TEST(test_clock),
-      TEST(test_bits),
+      TEST(test_budget_counts),  TEST(test_budget_limit),   TEST(test_budget_injection),
+      TEST(test_budget_remap),   TEST(test_budget_threads), TEST(test_array_grows),
+      TEST(test_machine),        TEST(test_machine_cpus),   TEST(test_arena),
+      TEST(test_arena_guard),    TEST(test_arena_inside),   TEST(test_phase),
+      TEST(test_text),           TEST(test_source_places),  TEST(test_source_squeeze),
+      TEST(test_source_read),    TEST(test_source_pipe),    TEST(test_diag_excerpt),
+      TEST(test_diag_long_line), TEST(test_diag_messages),  TEST(test_diag_long_message),
+      TEST(test_diag_closest),   TEST(test_clock),          TEST(test_bits),
   };
   return cmocka_run_group_tests_name("base", tests, NULL, NULL);
 }

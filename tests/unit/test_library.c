@@ -359,12 +359,59 @@ static void test_locale(void **state) {
   cairn_close(c);
 }
 
+static void wrap_initial(uint32_t which, void *state) {
+  (void)which;
+  (void)state;
+}
+
+/* Two bytes that count by themselves: 65,536 states. */
+static void wrap_successors(const void *state, struct cairn_out *out) {
+  const uint8_t *s = state;
+  cairn_next(out, 0, (const uint8_t[]){(uint8_t)(s[0] + 1), s[1]});
+  cairn_next(out, 0, (const uint8_t[]){s[0], (uint8_t)(s[1] + 1)});
+}
+
+static int stop_on_own_thread(void *caller, const struct cairn_progress *progress) {
+  (void)progress;
+  if (!pthread_equal(*(pthread_t *)caller, pthread_self()))
+    abort();
+  return 1;
+}
+
+static void test_threads(void **state) {
+  (void)state;
+  struct cairn_model model = {.abi = CAIRN_MODEL_ABI,
+                              .state_bytes = 2,
+                              .initial = wrap_initial,
+                              .successors = wrap_successors};
+  struct cairn *c = cairn_open();
+  assert_int_equal(cairn_set(c, "threads", "0"), -1);
+  assert_int_equal(cairn_set(c, "threads", "3"), 0);
+  assert_int_equal(cairn_model_functions(c, "m", &model), 0);
+  assert_int_equal(cairn_run(c), CAIRN_REJECTED);
+  assert_non_null(strstr(cairn_error(c), "CAIRN_THREAD_SAFE"));
+  model.abi |= CAIRN_THREAD_SAFE;
+  assert_int_equal(cairn_run(c), CAIRN_VERIFIED);
+  assert_int_equal((int)figure(c, "states.stored"), 65536);
+  assert_int_equal((int)figure(c, "parallel.threads"), 3);
+  pthread_t caller = pthread_self();
+  cairn_on_progress(c, stop_on_own_thread, &caller);
+  assert_int_equal(cairn_model_text(c, "m", "dve", endless, strlen(endless)), 0);
+  assert_int_equal(cairn_run(c), CAIRN_INCONCLUSIVE);
+  assert_non_null(strstr(cairn_error(c), "interrupt"));
+  assert_int_equal(cairn_set(c, "store", "bitstate"), 0);
+  assert_int_equal(cairn_set(c, "runs", "6"), 0);
+  assert_int_equal(cairn_run(c), CAIRN_INCONCLUSIVE);
+  assert_non_null(strstr(cairn_error(c), "interrupt"));
+  cairn_close(c);
+}
+
 int main(void) {
   const struct CMUnitTest tests[] = {
       cmocka_unit_test(test_versions),     cmocka_unit_test(test_verdicts),
       cmocka_unit_test(test_cycles),       cmocka_unit_test(test_mistakes),
       cmocka_unit_test(test_functions),    cmocka_unit_test(test_stops),
       cmocka_unit_test(test_side_by_side), cmocka_unit_test(test_guarded_side_by_side),
-      cmocka_unit_test(test_locale)};
+      cmocka_unit_test(test_threads),      cmocka_unit_test(test_locale)};
   return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -218,9 +218,15 @@ static bool either(const struct options *o, enum option a, enum option b) {
   return o->value[a].given || o->value[b].given;
 }
 
+uint32_t methods_threads(const struct options *o) {
+  const uint64_t n = o->value[OPTION_THREADS].number;
+  return n > 1 && !o->value[OPTION_RESUME].given ? (uint32_t)n : 0;
+}
+
 /* What the rules look at beside the options of the search. */
 static unsigned asked(const struct options *o) {
-  return (o->value[OPTION_RUNS].number > 1 ? RULES_RUNS : 0u) |
+  const unsigned runs = RULES_RUNS | (methods_threads(o) > 0 ? RULES_SWARM : 0u);
+  return (o->value[OPTION_RUNS].number > 1 ? runs : 0u) |
          (o->value[OPTION_MOVE_AFTER].given ? RULES_MOVE_AFTER : 0u) |
          (o->value[OPTION_NO_PARENTS].given ? RULES_NO_PARENTS : 0u) |
          (either(o, OPTION_CHECKPOINT, OPTION_RESUME) ? RULES_CHECKPOINT : 0u) |
@@ -263,6 +269,7 @@ static const char *judge(struct methods *m, const struct options *o, struct load
   search->store.allow_lossy = o->value[OPTION_ALLOW_LOSSY].given;
   search->limit.visits = o->value[OPTION_MAX_VISITS].number;
   search->limit.visits_per_state = o->value[OPTION_MAX_VISITS].given ? 0 : METHODS_VISITS;
+  search->parallel.partitions = o->value[OPTION_RUNS].number > 1 ? 0 : methods_threads(o);
   const char *why = read_all(m, o, l, search);
   if (why != NULL)
     return why;

@@ -30,6 +30,10 @@ struct methods {
 /* The order in which an engine (NULL: the first) searches where the user does not say. */
 const struct frontier_kind *methods_order(const struct engine *);
 
+/* The N > 1 of --threads N, which methods have to allow; else 0. A search that is resumed takes
+ * it only as an offer. */
+uint32_t methods_threads(const struct options *);
+
 /* Reads --order, --store, --forget, --progress and --reduce: fills what the search options take
  * from them, and the expressions that the model is to be loaded with. NULL, or a sentence (in
  * the arena) about what is wrong, or what does not go together. What depends on the engine is

@@ -11,6 +11,7 @@ struct unit {
   const char *symbol; /* of the structure */
   uint32_t abi;       /* its version, */
   uint32_t oldest;    /* or one from this on; 0: no other */
+  uint32_t flags;     /* bits of that word that are no part of the version */
   /* Whether a user wrote it: then it has the headers and the library of the system, may write
    * to variables of its own, and what the compiler says is for the user. Ours needs nothing,
    * keeps no state, and an error in it is one of this program. */
@@ -19,7 +20,7 @@ struct unit {
 };
 
 static inline bool unit_fits(const struct unit *unit, const void *symbol) {
-  const uint32_t abi = *(const uint32_t *)symbol;
+  const uint32_t abi = *(const uint32_t *)symbol & ~unit->flags;
   return abi <= unit->abi && abi >= (unit->oldest == 0 ? unit->abi : unit->oldest);
 }
 

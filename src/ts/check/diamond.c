@@ -129,6 +129,7 @@ struct ts *ts_diamond_open(const struct ts *inner, struct budget *budget) {
   if (d == NULL)
     return NULL;
   forward_open(&d->forward, inner);
+  d->forward.ts.is_serial = true;
   d->forward.code.successors = diamond_successors;
   d->budget = budget;
   d->independence = independence_open(inner->shape, NULL, budget);

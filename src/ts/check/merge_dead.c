@@ -294,6 +294,7 @@ struct ts *ts_facts_open(const struct ts *inner, struct budget *budget) {
   if (f == NULL)
     return NULL;
   forward_open(&f->forward, inner);
+  f->forward.ts.is_serial = true;
   f->forward.code.successors = facts_successors;
   f->facts = inner->shape->facts;
   f->budget = budget;

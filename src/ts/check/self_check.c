@@ -367,6 +367,7 @@ struct ts *ts_check_open(const struct ts *inner, struct budget *budget) {
   check->ts.self = check;
   check->ts.remembers = inner->remembers;
   check->ts.memory = inner->memory;
+  check->ts.is_serial = true;
   atomic_init(&check->ts.code, &check->code);
   if (!take_memory(check)) {
     ts_check_close(&check->ts);

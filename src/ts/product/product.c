@@ -433,6 +433,7 @@ static struct product *make(struct arena *arena, const struct ts *system,
   p->ts.self = p;
   p->ts.remembers = system->remembers;
   p->ts.memory = system->memory;
+  p->ts.is_serial = system->is_serial;
   atomic_init(&p->ts.code, &p->code);
   return p;
 }

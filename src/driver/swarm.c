@@ -1,0 +1,191 @@
+/* swarm.c - differently seeded and ordered searches, side by side.
+ *
+ * The clock decides nothing. Of the runs of a wave that find an error, the one that needed the
+ * least work wins, and the lowest of equals. So a run may be abandoned as soon as its work
+ * exceeds that of a known error, and whatever runs did beyond that point is discarded.
+ */
+#include "driver/swarm.h"
+
+#include "driver/visitor.h"
+
+#include "base/clock.h"
+#include "search/rules_traits.h"
+#include "transport/pool.h"
+
+#include <pthread.h>
+
+enum { MARKS = 64, APART = 128 /* bytes between blocks, so that they share no cache line */ };
+
+struct member {
+  struct swarm *swarm;
+  struct budget *share;
+  void *block; /* of the summary, or NULL */
+  uint32_t n_marks;
+  struct {
+    uint64_t work, stored;
+  } mark[MARKS]; /* whenever the work had doubled */
+};
+
+struct swarm {
+  const struct swarm_wave *wave;
+  struct swarm_run *run;
+  struct member *member;
+  _Atomic uint64_t least; /* work of a run that has ended the swarm */
+  atomic_bool is_stopped; /* by the caller's progress() */
+  pthread_t caller;
+  pthread_mutex_t lock; /* around stop_compiler() */
+};
+
+bool swarm_is_ended_by(const struct search_result *r) {
+  return r->error.kind != SEARCH_NO_ERROR || r->guarantee == SEARCH_EXACT ||
+         r->limit == SEARCH_PLACES || r->limit == SEARCH_ANSWERED;
+}
+
+/* A table of a given size leaves a fifth of its share to the open states. */
+uint32_t swarm_width(const struct search_options *options, const struct budget *budget,
+                     uint32_t threads) {
+  const uint64_t needed = options->store.size + options->store.size / 4;
+  const uint64_t fit = needed == 0 ? threads : budget_left_nominal(budget) / needed;
+  return fit < 1 ? 1 : fit < threads ? (uint32_t)fit : threads;
+}
+
+/* ---- one run ---------------------------------------------------------------------------- */
+
+static bool may_win(void *member, const struct search_figures *figures, uint64_t work,
+                    uint64_t *due) {
+  struct member *m = member;
+  if (work >= *due && m->n_marks < MARKS) {
+    m->mark[m->n_marks].work = work;
+    m->mark[m->n_marks++].stored = figures->stored;
+    *due = 2 * work + 1;
+  }
+  return work <= atomic_load(&m->swarm->least);
+}
+
+/* The caller hears of the run on its own thread only. */
+static bool show_progress(void *member, const struct search_figures *figures) {
+  struct swarm *s = ((struct member *)member)->swarm;
+  const struct search_options *options = s->wave->options;
+  if (options->progress != NULL && pthread_equal(pthread_self(), s->caller) &&
+      !options->progress(options->context, figures))
+    atomic_store(&s->is_stopped, true);
+  return !atomic_load(&s->is_stopped) && !clock_stop_requested();
+}
+
+static void stop_compiler(void *member) {
+  struct swarm *s = ((struct member *)member)->swarm;
+  pthread_mutex_lock(&s->lock);
+  s->wave->options->stop_compiler(s->wave->options->context);
+  pthread_mutex_unlock(&s->lock);
+}
+
+static bool visit(void *member, const struct search_visited *visited) {
+  const struct member *m = member;
+  const struct search_options *options = m->swarm->wave->options;
+  return !options->summary->visit(options->visitor, m->block, visited->state,
+                                  visited->length) ||
+         !visitor_has_enough(options->visitor, m->block);
+}
+
+/* Reductions that go by the order of actions need the successors as they were fired. */
+static enum search_siblings siblings_of(const struct search_options *options, uint32_t run) {
+  if (run == 0 || !rules_is_path(options->order.kind) ||
+      rules_leaning(&options->reduce) != NULL)
+    return SEARCH_AS_FIRED;
+  return run == 1 ? SEARCH_REVERSED : SEARCH_SHUFFLED;
+}
+
+static void make_run(void *swarm, uint32_t i) {
+  struct swarm *s = swarm;
+  struct member *m = &s->member[i];
+  struct search_result *result = &s->run[i].result;
+  struct search_options options = *s->wave->options;
+  options.seed += s->wave->first + i;
+  options.order.siblings = siblings_of(&options, s->wave->first + i);
+  options.pause = (struct search_pause_options){may_win, m};
+  options.progress = show_progress;
+  options.stop_compiler = options.stop_compiler == NULL ? NULL : stop_compiler;
+  options.visit = m->block == NULL ? NULL : visit;
+  options.context = options.visitor = m;
+  options.summary = NULL;
+  search_run_once(s->wave->ts, &options, m->share, result);
+  result->budget = s->wave->budget; /* it outlives the share, and counts here as well */
+  uint64_t least = atomic_load(&s->least);
+  while (swarm_is_ended_by(result) && result->work < least &&
+         !atomic_compare_exchange_weak(&s->least, &least, result->work))
+    continue;
+}
+
+/* ---- a wave ----------------------------------------------------------------------------- */
+
+static size_t block_bytes(const struct swarm *s) {
+  return s->wave->options->summary == NULL ? 0 : s->wave->options->summary->bytes + APART;
+}
+
+static bool open_members(struct swarm *s) {
+  const struct swarm_wave *wave = s->wave;
+  const struct search_options *options = wave->options;
+  for (uint32_t i = 0; i < wave->n && block_bytes(s) > 0; i++) {
+    s->member[i].block = budget_alloc(wave->budget, BUDGET_OTHER, block_bytes(s));
+    if (s->member[i].block == NULL)
+      return false;
+    options->summary->begin(options->visitor, s->member[i].block);
+  }
+  const uint64_t share = budget_left_nominal(wave->budget) / wave->n;
+  for (uint32_t i = 0; i < wave->n; i++) {
+    s->member[i].swarm = s;
+    s->member[i].share = budget_share(wave->budget, share);
+    if (s->member[i].share == NULL)
+      return false;
+  }
+  return true;
+}
+
+static void close_members(struct swarm *s) {
+  for (uint32_t i = 0; s->member != NULL && i < s->wave->n; i++) {
+    budget_free(s->wave->budget, BUDGET_OTHER, s->member[i].block, block_bytes(s));
+    budget_close(s->member[i].share);
+  }
+  budget_free(s->wave->budget, BUDGET_OTHER, s->member, s->wave->n * sizeof *s->member);
+}
+
+static void settle(struct swarm *s, uint32_t i) {
+  const struct search_options *options = s->wave->options;
+  const struct member *m = &s->member[i];
+  struct swarm_run *run = &s->run[i];
+  const uint64_t least = atomic_load(&s->least);
+  run->is_overtaken = run->result.work > least;
+  if (run->is_overtaken) {
+    search_result_free(&run->result);
+    for (uint32_t k = 0; k < m->n_marks && m->mark[k].work <= least; k++)
+      run->stored = m->mark[k].stored;
+  } else if (m->block != NULL) {
+    options->summary->merge(options->visitor, m->block);
+  }
+}
+
+void swarm_search(const struct swarm_wave *wave, struct swarm_run *run) {
+  struct swarm s = {.wave = wave,
+                    .run = run,
+                    .least = UINT64_MAX,
+                    .caller = pthread_self(),
+                    .lock = PTHREAD_MUTEX_INITIALIZER};
+  for (uint32_t i = 0; i < wave->n; i++)
+    run[i] =
+        (struct swarm_run){.result = {.verdict = SEARCH_INCONCLUSIVE,
+                                      .guarantee = SEARCH_PARTIAL,
+                                      .limit = SEARCH_MEMORY,
+                                      .error = {.index = TS_NONE, .trail.initial = TS_NONE},
+                                      .store = wave->options->store.kind,
+                                      .budget = wave->budget}};
+  struct pool *pool = pool_open(wave->n, wave->n, wave->budget);
+  s.member = budget_alloc(wave->budget, BUDGET_OTHER, wave->n * sizeof *s.member);
+  if (pool != NULL && s.member != NULL && open_members(&s)) {
+    pool_run(pool, make_run, &s, POOL_LONG);
+    for (uint32_t i = 0; i < wave->n; i++)
+      settle(&s, i);
+  }
+  pool_close(pool);
+  close_members(&s);
+  pthread_mutex_destroy(&s.lock);
+}

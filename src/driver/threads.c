@@ -1,0 +1,83 @@
+/* threads.c - how many threads search, and which tasks get them.
+ *
+ * --threads N is a demand, which plan.c has the rules judge like any other method. Automatic
+ * threads are an offer: a task that would break a rule with them stays sequential.
+ */
+#include "driver/threads.h"
+
+#include "base/machine.h"
+
+#include <stdlib.h>
+
+/* OWCTY passes over the states several times, so it takes this many workers to beat ndfs. */
+enum { OWCTY_LEAST_WORKERS = 4 };
+
+/* Of the budget, for each automatic worker. */
+static const uint64_t WORKER_BYTES = UINT64_C(64) << 20;
+
+/* CAIRN_CPUS makes automatic threads independent of the machine. */
+static uint64_t count_cpus(void) {
+  const char *text = getenv("CAIRN_CPUS");
+  char *end = NULL;
+  const long long n = text == NULL ? 0 : strtoll(text, &end, 10);
+  return n > 0 && *end == '\0' ? (uint64_t)n : machine_cpus("");
+}
+
+static uint32_t count_automatic(const struct budget *budget) {
+  const uint64_t most = options_entry(OPTION_THREADS)->high, cpus = count_cpus();
+  uint64_t n = budget_limit(budget) / WORKER_BYTES;
+  n = n < cpus ? n : cpus;
+  return (uint32_t)(n < 1 ? 1 : n < most ? n : most);
+}
+
+static bool allows_swarm(const struct plan *p) {
+  struct rules_case judged = p->methods.judged;
+  judged.asked &= ~(unsigned)RULES_SWARM;
+  const uint64_t before = rules_all_broken(&judged);
+  judged.asked |= RULES_SWARM;
+  return (rules_all_broken(&judged) & ~before) == 0;
+}
+
+void threads_choose(struct plan *p) {
+  const struct option_value *v = p->o->value, *asked = &v[OPTION_THREADS];
+  struct plan_threads *t = &p->threads;
+  p->methods.judged.asked |= p->loaded->ts->is_serial ? RULES_SERIAL : 0u;
+  t->is_automatic = asked->number == 0;
+  t->are_wanted = asked->given ? asked->number != 1 : p->is_automatic;
+  t->n = t->is_automatic ? 1 : (uint32_t)asked->number;
+  if (t->is_automatic && (t->are_wanted || v[OPTION_RESUME].given))
+    t->n = count_automatic(p->loaded->budget);
+  t->is_swarm = v[OPTION_RUNS].number > 1 && asked->given && t->are_wanted && allows_swarm(p);
+}
+
+/* True if partitions break a rule; with `counts_idle`, also if an option would lose its effect.
+ */
+static bool breaks_more(struct plan *p, const struct plan_task *task, bool counts_idle) {
+  plan_begin(p, task, 0);
+  const uint64_t before = rules_all_broken(&p->methods.judged);
+  plan_begin(p, task, 2);
+  const uint64_t more = rules_all_broken(&p->methods.judged) & ~before;
+  for (uint32_t i = 0; rules[i].name != NULL; i++)
+    if ((more >> i & 1) && (counts_idle || !rules[i].is_idle))
+      return true;
+  return false;
+}
+
+bool threads_are_allowed(struct plan *p, const struct plan_task *task) {
+  return !breaks_more(p, task, false);
+}
+
+uint32_t threads_partitions(struct plan *p, const struct plan_task *task) {
+  const struct option_value *v = p->o->value;
+  const struct plan_threads *t = &p->threads;
+  if (!t->are_wanted || t->n < 2 || v[OPTION_RUNS].number > 1)
+    return 0;
+  if (plan_needs_fairness(p, task) && v[OPTION_THREADS].given && !v[OPTION_QUIET].given)
+    fprintf(p->o->messages, "note: %s is checked on one thread because of --fairness\n",
+            p->loaded->ts->shape->claim[task->claim].what);
+  if (plan_demands(p, task) > 0)
+    return plan_demands(p, task);
+  if (breaks_more(p, task, true))
+    return 0;
+  return t->is_automatic && p->search.engine != NULL && t->n < OWCTY_LEAST_WORKERS ? 0 : t->n;
+}

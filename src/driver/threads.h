@@ -1,0 +1,14 @@
+/* threads.h - how many threads search, and which tasks get them. */
+#ifndef CAIRN_DRIVER_THREADS_H
+#define CAIRN_DRIVER_THREADS_H
+
+#include "driver/plan.h"
+
+/* Sets plan->threads, for the compiled model and before plan_choose(). */
+void threads_choose(struct plan *);
+/* The partitions of a task's main search; 0: it is sequential. Calls plan_begin(). */
+uint32_t threads_partitions(struct plan *, const struct plan_task *);
+/* True if the task's methods and the model allow a parallel search. Calls plan_begin(). */
+bool threads_are_allowed(struct plan *, const struct plan_task *);
+
+#endif

@@ -1,0 +1,65 @@
+/* visitor.c - what is noted of each marking of a net.
+ *
+ * A sequential search writes into the survey and the queries. A partition, or a run of a swarm,
+ * writes into a block: a struct net_most, and then a copy of the queries' findings.
+ */
+#include "driver/visitor.h"
+
+#include "ts/product/product.h"
+
+#include <string.h>
+
+static struct net_findings *findings_in(void *block) {
+  return (struct net_findings *)(void *)((struct net_most *)block + 1);
+}
+
+static const struct net_findings *findings_of(const void *block) {
+  return (const struct net_findings *)(const void *)((const struct net_most *)block + 1);
+}
+
+static const uint8_t *marking_of(const struct visitor *v, const uint8_t *state) {
+  return v->is_of_product ? ts_product_system(state) : state;
+}
+
+/* Of a product the event may be one of the claim alone. */
+static bool visit(void *visitor, const struct search_visited *visited) {
+  const struct visitor *v = visitor;
+  if (v->is_of_product || visited->from == STORE_NONE)
+    net_survey_state(v->survey, &v->survey->most, marking_of(v, visited->state));
+  else
+    net_survey_event(v->survey, visited->state, visited->by.action, visited->from);
+  return v->queries == NULL || net_queries_visit(v->queries, visited->state);
+}
+
+static void begin_block(const void *visitor, void *block) {
+  const struct visitor *v = visitor;
+  if (v->queries != NULL)
+    memcpy(findings_in(block), v->queries->known, v->queries->bytes);
+}
+
+static bool visit_block(const void *visitor, void *block, const uint8_t *state,
+                        uint32_t length) {
+  const struct visitor *v = visitor;
+  (void)length;
+  net_survey_state(v->survey, block, marking_of(v, state));
+  return v->queries != NULL && net_queries_look(v->queries, findings_in(block), state);
+}
+
+static bool merge_block(void *visitor, const void *block) {
+  const struct visitor *v = visitor;
+  net_survey_merge(v->survey, block);
+  return v->queries == NULL || net_queries_merge(v->queries, findings_of(block));
+}
+
+bool visitor_has_enough(const struct visitor *v, const void *block) {
+  return v->queries != NULL && findings_of(block)->n_open == 0;
+}
+
+void visitor_attach(struct visitor *v, struct search_options *search) {
+  const size_t bytes = sizeof(struct net_most) + (v->queries == NULL ? 0 : v->queries->bytes);
+  v->summary =
+      (struct search_summary){(bytes + 7) & ~(size_t)7, begin_block, visit_block, merge_block};
+  search->visit = visit;
+  search->visitor = v;
+  search->summary = &v->summary;
+}

@@ -1,0 +1,22 @@
+/* visitor.h - what is noted of each marking of a net: its tokens, and the answers to queries.
+ */
+#ifndef CAIRN_DRIVER_VISITOR_H
+#define CAIRN_DRIVER_VISITOR_H
+
+#include "net/query.h"
+#include "net/survey.h"
+#include "search/search.h"
+
+struct visitor {
+  struct net_survey *survey;
+  struct net_queries *queries; /* NULL: none are answered by this search */
+  bool is_of_product;          /* the states have a claim's part before the marking */
+  struct search_summary summary;
+};
+
+/* Makes it the visitor of a search, sequential or parallel. The first three members are set. */
+void visitor_attach(struct visitor *, struct search_options *);
+/* True if one block of its summary answers every query. */
+bool visitor_has_enough(const struct visitor *, const void *block);
+
+#endif

@@ -1,0 +1,48 @@
+/* rules_threads.h - the conditions of the rules about threads. For rules.c. */
+#ifndef CAIRN_SEARCH_RULES_THREADS_H
+#define CAIRN_SEARCH_RULES_THREADS_H
+
+#include "search/rules_cycles.h"
+
+static inline bool is_partitioned(const struct rules_case *c) {
+  return c->search->parallel.partitions > 0;
+}
+
+/* Several threads call the model. */
+static inline bool has_threads(const struct rules_case *c) {
+  return is_partitioned(c) || (c->asked & RULES_SWARM);
+}
+
+static inline bool threads_and_serial(const struct rules_case *c) {
+  return has_threads(c) && (c->asked & RULES_SERIAL);
+}
+
+static inline bool threads_and_checks(const struct rules_case *c) {
+  return has_threads(c) && (c->asked & RULES_CHECKED);
+}
+
+static inline bool threads_and_fairness(const struct rules_case *c) {
+  return is_partitioned(c) && looks_for_cycles(c) && c->search->fairness != SEARCH_UNFAIR;
+}
+
+static inline bool threads_and_path(const struct rules_case *c) {
+  return is_partitioned(c) && (engine_needs(c) & ENGINE_PATH);
+}
+
+static inline bool threads_without_levels(const struct rules_case *c) {
+  return is_partitioned(c) && !rules_has_levels(c->search->order.kind);
+}
+
+static inline bool threads_and_whole_store(const struct rules_case *c) {
+  return is_partitioned(c) && !rules_splits(c->search->store.kind);
+}
+
+static inline bool threads_and_leaning(const struct rules_case *c) {
+  return is_partitioned(c) && rules_leaning(&c->search->reduce) != NULL;
+}
+
+static inline bool threads_and_forgets(const struct rules_case *c) {
+  return is_partitioned(c) && c->search->forget.kind != NULL;
+}
+
+#endif
