@@ -87,7 +87,7 @@ def check_counterexamples_are_shortest_and_replay(t):
         for n in THREADS:
             answer = t.check(model, *words, "--plan", "none", "--threads", n, "--trail", "t", status=1)
             lengths.add((answer["error"]["kind"], answer["error"]["length"]))
-            t.run("trail", model, "t", status=1)
+            t.run("trail", model, "t")
         again = t.check(model, *words, "--plan", "none", "--threads", n, "--trail", "t", status=1)
         assert len(lengths) == 1 and repeatable(again) == repeatable(answer), (model, lengths)
 
@@ -117,7 +117,7 @@ def check_liveness(t):
         assert (answer["order"], partitions(answer), answer["states"]["stored"]) == ("bfs", int(n), stored), answer
         answer = t.check("m.dve", "--ltl", FAILS, "--plan", "none", "--threads", n, "--trail", "t", status=1)
         assert answer["error"]["cycle_start"] is not None and partitions(answer) == int(n), answer
-        t.run("trail", "m.dve", "t", status=1)
+        t.run("trail", "m.dve", "t")
 
 
 # ---- limits -------------------------------------------------------------------------------
@@ -200,7 +200,7 @@ def check_probes_find_cycles_on_the_fly(t):
     t.file("m.dve", ENDLESS)
     answer = t.check("m.dve", "--ltl", "<>(P1.n == 1)", *PLANNED, "--threads", "2", "--trail", "t", status=1)
     assert (answer["plan"]["stage"], answer["order"], answer["parallel"]) == ("probe", "dfs", None), answer
-    t.run("trail", "m.dve", "t", status=1)
+    t.run("trail", "m.dve", "t")
 
 
 def check_one_thread_after_memory_ran_out(t):
@@ -254,11 +254,11 @@ def check_swarm_stops_at_the_first_error(t):
     runs = answers[0]["estimate"]["runs"]
     assert [r["expected_wrong_matches"] is None for r in runs] == [True, False, True], runs
     assert answers[0]["error"]["length"] == 200 and "stopped by another run" in t.run("check", *words, status=1).stdout
-    t.run("trail", "m.dve", "t", status=1)
+    t.run("trail", "m.dve", "t")
     t.file("m.dve", GRID)
     answer = t.check("m.dve", "--ltl", FAILS, *words[3:], "--trail", "t", status=1)
     assert answer["error"]["cycle_start"] is not None, answer
-    t.run("trail", "m.dve", "t", status=1)
+    t.run("trail", "m.dve", "t")
 
 
 if __name__ == "__main__":
