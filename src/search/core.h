@@ -1,12 +1,12 @@
 /* core.h - what the parts of one search share, and what each worker owns. Private to this
  * folder.
  *
- * A search has one transition system, one store, one budget and one result. A worker has an
- * order, a reduction, rows, figures, a clock and its part of the store; there is one worker
- * today. search.c opens both and judges; an engine (explore.c) moves the worker; step.c is what
- * engines are made of; order.c opens the order, limits.c decides when to give up, error/ notes
- * what is wrong and finds the way back, tree/ knows what is open where states may be forgotten,
- * move/ changes the store.
+ * A search has one transition system, one store, one budget and one result. Its worker has an
+ * order, a reduction, rows, figures and a clock. A parallel search has one such pair for each
+ * partition, and one without a store for the whole (parallel/). search.c opens both and judges;
+ * an engine (explore.c) moves the worker; step.c is what engines are made of; order.c opens the
+ * order, limits.c decides when to give up, error/ notes what is wrong and finds the way back,
+ * tree/ knows what is open where states may be forgotten, move/ changes the store.
  */
 #ifndef CAIRN_SEARCH_CORE_H
 #define CAIRN_SEARCH_CORE_H
@@ -63,7 +63,10 @@ struct search {
   struct budget *budget;
   struct search_result *result;
   struct hash *hash;
-  bool stop; /* a limit was hit that ends the search */
+  bool stop;         /* a limit was hit that ends the search */
+  bool is_partition; /* its store has only some of the states; successors go to their owners */
+  /* In place of search_pass(), for the whole of a parallel search; or NULL. */
+  void (*save)(struct search *, struct sink *);
 
   const struct store_kind *store_kind;
   struct store *store;
@@ -119,6 +122,8 @@ struct worker {
   struct worker_clock clock;
   bool attention; /* something is due before the next expansion */
   bool is_cut; /* a call of the model's own code was ended: what is found since means nothing */
+  /* Of a partition: whether a state with this raw hash belongs to it. NULL: all do. */
+  bool (*owns)(const struct worker *, const uint8_t *row, uint64_t raw);
   const struct open_range *asked; /* the order is told what was answered; or NULL */
   const struct engine *engine;
   void *engine_own;                         /* what the engine keeps */
@@ -126,6 +131,20 @@ struct worker {
   struct ts_batch walk;                     /* for trails: a few rows */
   size_t walk_bytes;
 };
+
+/* search.c */
+
+/* Fills in a search, its worker and its result. Nothing is allocated. */
+void search_begin(struct search *, struct worker *, const struct ts *,
+                  const struct search_options *, struct budget *, struct search_result *);
+/* Opens all parts, and loads them if the search is resumed. False if the budget is exhausted or
+ * the file was refused. */
+bool search_open_parts(struct search *);
+/* That has failed: ends the search, and drops what was read by half. */
+void search_give_up(struct search *);
+/* The search has ended: completes figures and trail, and judges. */
+void search_conclude(struct search *);
+void search_close_parts(struct search *);
 
 /* save.c */
 
@@ -137,6 +156,11 @@ bool search_pass_head(struct search *, struct sink *);
 bool search_pass(struct search *, struct sink *);
 /* Between two expansions: saves the search if it is time and its order rests. */
 void worker_checkpoint(struct worker *);
+/* The two halves of that. */
+bool worker_checkpoint_is_due(const struct worker *);
+void worker_write_checkpoint(struct worker *);
+/* Saves or loads the migrations of a result. */
+void search_pass_moves(struct search_result *, struct sink *);
 
 /* order.c */
 
@@ -190,6 +214,10 @@ static inline void worker_count_choice(struct worker *w, uint32_t how, uint32_t 
 }
 /* Rows [from, to) were answered: those that are new are known to be reached. */
 void worker_see_reached(struct worker *, const struct rows *, uint32_t from, uint32_t to);
+/* For the queue proviso of a partition: the mark of a stored state; and marking a state that
+ * was expanded, which the store calls `name`, as leading onward. */
+enum onward_mark worker_mark_of(const struct worker *, uint64_t ref);
+void worker_mark_leading(struct worker *, uint64_t number, uint64_t name);
 /* Rows of edges with this note (not 0) were fired by a choice: for a state on the way to an
  * error, the actions that were left out then. Valid until the next one. */
 const uint64_t *worker_choose_again(struct worker *, const uint8_t *row, uint32_t length,
@@ -337,6 +365,9 @@ void search_choose_next_store(struct search *);
 /* When moving.look states are stored: migrates if memory is nearly out, and sets the next look.
  */
 void search_move_if_due(struct search *);
+/* If no more than these bytes are left because the system's compiler is running, waits a moment
+ * for it and then has it stopped. */
+void search_await_memory(struct search *, uint64_t bytes);
 
 /* move/copy.c */
 
@@ -353,6 +384,9 @@ bool search_finish_copy(struct search *);
 
 /* move/sample.c */
 
+/* Some reachable states, at most `most`, a power of two. False: there is no memory. */
+bool search_open_sample(struct search *, uint32_t most, struct ts_batch *, size_t *bytes);
+void search_close_sample(struct search *, struct ts_batch *, size_t bytes);
 /* Opens a store with the shape, the budget and a sample; false: there is no memory. */
 bool search_open_store(struct worker *, const struct store_kind *, const struct store_config *,
                        struct store **opened, struct store_work **work);

@@ -46,7 +46,6 @@ static void ask_parts(struct search *s, struct search_figures *figures) {
     w->order->report(w->frontier, figures);
 }
 
-/* With several workers their figures are to be added up here. */
 void search_report(struct search *s) {
   ask_parts(s, &s->worker->figures);
   s->result->figures = s->worker->figures;

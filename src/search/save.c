@@ -29,7 +29,7 @@ static void pass_store_kind(const struct store_kind **kind, struct sink *sink) {
     *kind = store_kinds[which];
 }
 
-static void pass_moves(struct search_result *result, struct sink *sink) {
+void search_pass_moves(struct search_result *result, struct sink *sink) {
   sink_pass(sink, &result->n_moves, sizeof result->n_moves);
   if (result->n_moves > SEARCH_MOST_MOVES)
     sink_refuse(sink, "has more moves of states than there can be");
@@ -59,7 +59,7 @@ bool search_pass_head(struct search *s, struct sink *sink) {
   sink_pass(sink, &parts, sizeof parts);
   s->resumes_tree = (parts & SAVED_TREE) && sink_is_read(sink);
   s->store_has_marks = (parts & SAVED_MARKS) != 0;
-  pass_moves(s->result, sink);
+  search_pass_moves(s->result, sink);
   return sink_is_fine(sink);
 }
 
@@ -186,7 +186,9 @@ bool search_pass(struct search *s, struct sink *sink) {
 }
 
 void search_save(struct search *s, struct sink *sink) {
-  if (search_pass_head(s, sink))
+  if (s->save != NULL)
+    s->save(s, sink);
+  else if (search_pass_head(s, sink))
     search_pass(s, sink);
 }
 
@@ -223,31 +225,44 @@ bool search_result_pass(struct search_result *result, const struct ts_shape *sha
   sink_pass(sink, &result->guarantee, sizeof result->guarantee);
   sink_pass(sink, &result->work, sizeof result->work);
   pass_store_kind(&result->store, sink);
-  pass_moves(result, sink);
+  search_pass_moves(result, sink);
   pass_notes(result, sink);
   pass_error_kind(&result->error, sink);
   return pass_widths(result, sink) && pass_trail(result, sink);
 }
 
-void worker_checkpoint(struct worker *w) {
+static bool counts_visits(const struct worker *w) {
+  return w->search->options->checkpoint.visits > 0 && !w->clock.is_saved;
+}
+
+bool worker_checkpoint_is_due(const struct worker *w) {
+  const struct search_checkpoint_options *options = &w->search->options->checkpoint;
+  if (options->write == NULL || w->search->stop)
+    return false;
+  if (w->clock.ending != SEARCH_NO_LIMIT)
+    return true;
+  return counts_visits(w) ? w->figures.visited >= options->visits
+                          : options->seconds > 0 && clock_now() >= w->clock.next_checkpoint;
+}
+
+void worker_write_checkpoint(struct worker *w) {
   struct search *s = w->search;
   const struct search_checkpoint_options *options = &s->options->checkpoint;
-  struct worker_clock *clock = &w->clock;
-  bool ending = clock->ending != SEARCH_NO_LIMIT;
-  if (options->write == NULL || s->stop)
-    return;
-  bool by_visits = options->visits > 0 && !clock->is_saved;
-  bool due = by_visits ? w->figures.visited >= options->visits
-                       : options->seconds > 0 && clock_now() >= clock->next_checkpoint;
-  due |= ending;
-  w->attention |= by_visits || due; /* again at once, unless it is done now */
-  if (!due || search_is_decided(s) || !w->order->rests(w->frontier))
-    return;
   if (!options->write(options->context, s))
     search_limit(s, SEARCH_INTERRUPTED);
-  if (ending)
-    search_limit(s, clock->ending);
-  clock->is_saved = true;
-  clock->next_checkpoint = clock_now() + options->seconds;
+  if (w->clock.ending != SEARCH_NO_LIMIT)
+    search_limit(s, w->clock.ending);
+  w->clock.is_saved = true;
+  w->clock.next_checkpoint = clock_now() + options->seconds;
+}
+
+void worker_checkpoint(struct worker *w) {
+  if (w->search->options->checkpoint.write == NULL || w->search->stop)
+    return;
+  const bool due = worker_checkpoint_is_due(w);
+  w->attention |= counts_visits(w) || due; /* again at once, unless it is done now */
+  if (!due || search_is_decided(w->search) || !w->order->rests(w->frontier))
+    return;
+  worker_write_checkpoint(w);
   w->attention = false;
 }

@@ -1,23 +1,17 @@
 /* search.c - a search from its opening to its verdict.
  *
- * The parts are opened, an engine runs (explore.c is the one to read first), and what came of
- * it is judged: the verdict is never better than the weakest part.
+ * The parts are opened, an engine runs (run.c; explore.c is the one to read first), and what
+ * came of it is judged: the verdict is never better than the weakest part.
  */
 #include "search/core.h"
-#include "search/forget/first.h"
 #include "search/forget/forget.h"
 #include "search/move/estimate.h"
 #include "search/open.h"
-#include "search/rules_traits.h"
 #include "search/tree/tree.h"
 
 #include "base/array.h"
 #include "base/clock.h"
-#include "base/guard.h"
 #include "base/sink.h"
-
-#include "ts/memory.h"
-#include "ts/unmatched.h"
 
 #include <assert.h>
 #include <string.h>
@@ -59,8 +53,7 @@ static uint32_t visit(void *context, struct rows *rows, uint32_t from, uint32_t 
   return to;
 }
 
-/* Opens all parts; false if the budget is exhausted. */
-static bool open_parts(struct search *s) {
+bool search_open_parts(struct search *s) {
   struct worker *w = s->worker;
   const struct engine *engine = w->engine;
   struct sink *resume = s->options->checkpoint.resume;
@@ -89,7 +82,7 @@ static bool open_parts(struct search *s) {
         (struct watch){.hears = WATCH_ANSWERED, .context = w, .answered = search_note_growth});
   if (s->options->watch != NULL)
     watches_add(&w->watches, *s->options->watch);
-  return resume == NULL || (search_pass(s, resume) && sink_commit(resume));
+  return resume == NULL || search_pass(s, resume);
 }
 
 /* May be closed twice. */
@@ -106,7 +99,7 @@ static void close_store(struct search *s) {
   s->store = NULL;
 }
 
-static void close_parts(struct search *s) {
+void search_close_parts(struct search *s) {
   struct worker *w = s->worker;
   worker_close_order(w);
   close_engine(w);
@@ -157,8 +150,7 @@ static void judge(struct search *s) {
     result->verdict = SEARCH_INCONCLUSIVE;
 }
 
-/* The engine has come to its end. */
-static void conclude(struct search *s) {
+void search_conclude(struct search *s) {
   struct search_result *result = s->result;
   struct worker *w = s->worker;
   search_report(s);
@@ -191,7 +183,7 @@ static void conclude(struct search *s) {
 }
 
 /* Parts were read by half: nobody is to look at them. */
-static void give_up(struct search *s) {
+static void drop_loaded(struct search *s) {
   struct worker *w = s->worker;
   struct search_result *result = s->result;
   worker_close_order(w);
@@ -204,59 +196,33 @@ static void give_up(struct search *s) {
   result->n_moves = 0;
 }
 
-static void run(const struct ts *ts, const struct search_options *options,
-                struct budget *budget, struct search_result *result) {
+void search_give_up(struct search *s) {
+  const struct sink *resume = s->options->checkpoint.resume;
+  if (resume != NULL)
+    drop_loaded(s);
+  search_limit(s, resume != NULL && !sink_is_fine(resume) ? SEARCH_UNREADABLE : SEARCH_MEMORY);
+}
+
+void search_begin(struct search *s, struct worker *w, const struct ts *ts,
+                  const struct search_options *options, struct budget *budget,
+                  struct search_result *result) {
   *result = (struct search_result){.budget = budget,
                                    .n_statements = ts_notes(ts->shape)->n_statements};
   result->error.index = result->error.trail.initial = TS_NONE;
-  struct search s = {.ts = ts,
-                     .shape = ts->shape,
-                     .options = options,
-                     .budget = budget,
-                     .result = result,
-                     .store_kind = options->store.kind,
-                     .began = clock_now()};
-  struct worker w = {.search = &s,
-                     .order = options->order.kind,
-                     .engine = options->engine == NULL ? engines[0] : options->engine};
-  s.worker = &w;
-  w.figures.forgetting.is_used = options->forget.kind != NULL;
-  parents_init(&s.parents, budget);
-  worker_begin_clock(&w);
-  const struct guard_stop outer = guard_stop_by((struct guard_stop){worker_asks_to_stop, &w});
-  const struct sink *resume = options->checkpoint.resume;
-  if (open_parts(&s)) {
-    ts_memory_request(ts, TS_MEMORY_RESET);
-    if (ts->remembers != NULL)
-      unmatched_begin(ts->remembers, w.order != NULL && rules_is_path(w.order));
-    w.engine->run(&w);
-  } else {
-    if (resume != NULL)
-      give_up(&s);
-    search_limit(&s,
-                 resume != NULL && !sink_is_fine(resume) ? SEARCH_UNREADABLE : SEARCH_MEMORY);
-  }
-  guard_stop_by(outer); /* what follows calls only what came to an end before */
-  conclude(&s);
-  close_parts(&s);
-}
-
-/* The search, and another one before it where it needs that. */
-void search_run_once(const struct ts *ts, const struct search_options *options,
-                     struct budget *budget, struct search_result *result) {
-  struct first first;
-  struct search_result counted;
-  if (!first_is_needed(options)) {
-    run(ts, options, budget, result);
-    return;
-  }
-  if (first_begin(&first, options, budget)) {
-    run(ts, &first.options, budget, &counted);
-    first_done(&first, &counted);
-    search_result_free(&counted);
-  }
-  run(ts, &first.second, budget, result);
-  first_end(&first);
+  *s = (struct search){.ts = ts,
+                       .shape = ts->shape,
+                       .options = options,
+                       .budget = budget,
+                       .result = result,
+                       .store_kind = options->store.kind,
+                       .worker = w,
+                       .began = clock_now()};
+  *w = (struct worker){.search = s,
+                       .order = options->order.kind,
+                       .engine = options->engine == NULL ? engines[0] : options->engine};
+  w->figures.forgetting.is_used = options->forget.kind != NULL;
+  parents_init(&s->parents, budget);
+  worker_begin_clock(w);
 }
 
 void search_result_trim(struct search_result *result) {

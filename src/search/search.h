@@ -88,7 +88,11 @@ struct search_forget_options {
   const struct measure *progress;  /* for the sweep-line */
   bool chain;                      /* states with one successor need not be kept */
   uint32_t parameter;              /* of the kind; 0: it chooses */
-  struct counters *counters;       /* search_run() sets it */
+  /* In a parallel search, a state that was first reached from another partition keeps its
+   * predecessor there in the tree until an unref message is sent, or is itself kept for good.
+   */
+  enum search_remote { SEARCH_UNREF, SEARCH_PIN } remote;
+  struct counters *counters; /* search_run() sets it */
 };
 
 /* Of events that commute. */

@@ -146,6 +146,8 @@ static bool leads_on(struct worker *w, const struct open *open, uint32_t from) {
   if (worker_faults(&rows->batch, from) != TS_FINE)
     return true;
   worker_hash(w, open, from);
+  if (w->search->is_partition) /* their owners look them up */
+    return false;
   uint64_t name = rows->has_parents ? tree_name(w->search, open) : STORE_NONE;
   for (uint32_t i = from; i < n; i++)
     rows->parent[i] = name;

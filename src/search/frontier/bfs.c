@@ -157,14 +157,14 @@ static bool enter_level(struct frontier *f) {
 /* Once the last state of a level is done and all rows are settled, the next level begins. */
 static bool advance(struct frontier *f) {
   if (f->rows.batch.n > 0 || f->partial || f->expanded != f->level_end ||
-      f->queue.tail == f->expanded)
+      f->queue.tail == f->expanded || f->config.is_led)
     return true;
   return enter_level(f);
 }
 
 /* Counts the back-level edges among the rows just settled. */
 static void count_back_edges(struct frontier *f, const struct open_range *range) {
-  const uint64_t *ref = f->rows.ref;
+  const uint64_t *ref = range->rows->ref;
   uint64_t back = 0, least = UINT64_MAX, end = f->level_end;
   /* New states have names after the level, so there is no need to look at answers. */
   for (uint32_t i = range->from; i < range->to; i++) {
@@ -196,7 +196,7 @@ static bool bfs_add(struct frontier *f, uint32_t node) {
 
 /* Adds the new states among the rows. */
 static bool enqueue(struct frontier *f, const struct open_range *range) {
-  const struct rows *rows = &f->rows;
+  const struct rows *rows = range->rows;
   uint64_t fresh = 0;
   if (f->queue.keeps == QUEUE_NOTHING) {
     for (uint32_t i = range->from; i < range->to; i++)
@@ -445,5 +445,6 @@ const struct frontier_kind frontier_bfs = {
     .rests = bfs_rests,
     .pass = bfs_pass,
     .report = bfs_report,
+    .turn = enter_level,
     .widths = bfs_widths,
 };

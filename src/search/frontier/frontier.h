@@ -59,6 +59,7 @@ struct frontier_config {
   const struct measure *measure;  /* of orders with FRONTIER_MEASURED */
   bool tells_by;                  /* open states must come with `by` */
   bool names;                     /* the store can make use of rows that have parents */
+  bool is_led;                    /* levels begin only by turn() */
   bool forgets; /* states may leave the store, and their names be used again */
   uint64_t parameter[2];
   uint64_t seed;
@@ -169,6 +170,10 @@ struct frontier_kind {
   /* Brings the figures that only this order knows up to date: open, and level, which is not
    * `known` without FRONTIER_LEVELS. */
   void (*report)(const struct frontier *, struct search_figures *);
+  /* With FRONTIER_LEVELS and is_led: the states that are open, if any, become the next level.
+   * False if memory ran out. Such an order also accepts rows in settled() that are not its own.
+   */
+  bool (*turn)(struct frontier *);
   /* Hands over the widths of the levels (an array of *bytes bytes from BUDGET_OPEN), or
    * NULL. With FRONTIER_LEVELS. */
   uint64_t *(*widths)(struct frontier *, size_t *bytes);

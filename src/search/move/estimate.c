@@ -145,7 +145,7 @@ double search_estimated(const struct search_result *r, const struct store_kind *
 
 bool search_suits(const struct search *s, const struct store_kind *kind) {
   struct search_options options = *s->options;
-  if (!(s->worker->engine->needs & ENGINE_CYCLES))
+  if (!(s->worker->engine->needs & ENGINE_CYCLES) && !s->is_partition)
     return true;
   options.store = (struct search_store_options){.kind = kind};
   return search_refusal(&options) == NULL;

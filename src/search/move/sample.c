@@ -57,7 +57,7 @@ static bool open_rows(struct search *s, struct ts_batch *rows, uint32_t most, si
   return at != NULL;
 }
 
-static void close_rows(struct search *s, struct ts_batch *rows, size_t bytes) {
+void search_close_sample(struct search *s, struct ts_batch *rows, size_t bytes) {
   if (rows->edge)
     budget_unmap(s->budget, BUDGET_OTHER, rows->edge, bytes);
   rows->edge = NULL;
@@ -163,6 +163,14 @@ static void fill_rows(struct search *s, struct ts_batch *rows) {
   }
 }
 
+bool search_open_sample(struct search *s, uint32_t most, struct ts_batch *rows, size_t *bytes) {
+  *rows = (struct ts_batch){.n = 0};
+  if (!open_rows(s, rows, most, bytes))
+    return false;
+  fill_rows(s, rows);
+  return true;
+}
+
 bool search_open_store(struct worker *w, const struct store_kind *kind,
                        const struct store_config *asked, struct store **opened,
                        struct store_work **work) {
@@ -176,14 +184,12 @@ bool search_open_store(struct worker *w, const struct store_kind *kind,
   config.bits = kind->has & STORE_KEEPS_BITS ? s->store_bits : 0;
   config.ts = s->ts;
   config.hash = s->hash;
-  bool sampled = kind->samples > 0 && open_rows(s, &sample, kind->samples, &bytes);
-  if (sampled) {
-    fill_rows(s, &sample);
+  bool sampled = kind->samples > 0 && search_open_sample(s, kind->samples, &sample, &bytes);
+  if (sampled)
     config.sample = &sample;
-  }
   *opened = kind->open(&config);
   if (sampled)
-    close_rows(s, &sample, bytes);
+    search_close_sample(s, &sample, bytes);
   *work = *opened == NULL ? NULL : kind->begin(*opened);
   if (*opened != NULL && *work == NULL) {
     kind->close(*opened);

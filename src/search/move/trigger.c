@@ -26,7 +26,7 @@ enum {
 static const uint64_t TRIGGER_COMPILER = UINT64_C(128) << 20;
 static const struct timespec TRIGGER_WAIT = {.tv_nsec = 5000000};
 
-static void await_memory(struct search *s, uint64_t bytes) {
+void search_await_memory(struct search *s, uint64_t bytes) {
   for (uint32_t waits = 0; budget_left(s->budget) <= bytes &&
                            budget_used(s->budget, BUDGET_CODE) > TRIGGER_COMPILER && !s->stop &&
                            s->worker->clock.ending == SEARCH_NO_LIMIT &&
@@ -56,7 +56,7 @@ static bool is_short(struct search *s) {
   struct store_usage usage;
   s->store_kind->usage(s->store, &usage);
   const uint64_t needed = needs(s, &usage);
-  await_memory(s, needed + margin);
+  search_await_memory(s, needed + margin);
   /* The real figure decides only if the program is much larger than its allowance. */
   const uint64_t nominal = budget_left_nominal(s->budget), real = budget_left(s->budget);
   /* A copy also replaces the refs in the queue, which may be longer than packed states. */
@@ -97,7 +97,7 @@ static void look(struct search *s) {
   if (nominal > half && budget_left(s->budget) > half)
     return;
   if (nominal <= half && !s->moving.estimated && s->result->n_moves == 0) {
-    await_memory(s, nominal - nominal / 4);
+    search_await_memory(s, nominal - nominal / 4);
     if (search_estimate_move(s))
       search_choose_next_store(s);
   }

@@ -8,8 +8,10 @@
  *     that is there with a state fired in full on it or after it, for the stack leads there;
  *   - otherwise one that is not expanded yet, for it will be expanded later: it is not in the
  *     store, or is known to be open there; or one that is known to lead on (queue_proviso.h).
- * Why that is enough, also where states are forgotten, is said in docs/methods/por.md.
- * Deadlocks are found without it, so a model that can have no other error does without.
+ * A partition cannot ask about successors: it takes the first choice, and fires the rest later
+ * if their owners do not confirm it (parallel/waiting.c). Why that is enough, also where states
+ * are forgotten, is said in docs/methods/por.md. Deadlocks are found without it, so a model
+ * that can have no other error does without.
  */
 #include "search/fire.h"
 #include "search/tree/tree.h"
@@ -49,7 +51,7 @@ static void ask_store(struct worker *w, const struct open *open, uint32_t from) 
   struct rows *rows = open->into;
   for (uint32_t i = from; i < rows->batch.n && rows->has_parents; i++)
     rows->parent[i] = tree_name(w->search, open);
-  if (w->reducer.asks_to_fire)
+  if (w->reducer.asks_to_fire && !w->search->is_partition)
     w->search->store_kind->find(w->store, rows, from, rows->batch.n);
 }
 
@@ -81,14 +83,24 @@ static void note_fired(struct worker *w, const struct open *open, bool in_full) 
   }
 }
 
-/* The mark of a stored successor of `open`; `first` is first_open(). */
-static enum onward_mark mark_of(const struct worker *w, const struct open *open, uint64_t ref,
-                                uint64_t first) {
+/* The mark of a stored state; `first` is first_open(). */
+static enum onward_mark mark_of(const struct worker *w, uint64_t ref, uint64_t first) {
   if (first != STORE_NONE)
     return onward_mark(&w->reducer.onward, ref, first);
-  if (!uses_store_marks(w) || ref == open->name)
+  if (!uses_store_marks(w))
     return ONWARD_UNKNOWN;
   return (enum onward_mark)w->search->store_kind->bits(w->store, ref);
+}
+
+enum onward_mark worker_mark_of(const struct worker *w, uint64_t ref) {
+  return mark_of(w, ref, first_open(w));
+}
+
+void worker_mark_leading(struct worker *w, uint64_t number, uint64_t name) {
+  if (uses_store_marks(w))
+    w->search->store_kind->set_bits(w->store, name, ONWARD_LEADS);
+  else if (first_open(w) != STORE_NONE)
+    onward_add(&w->reducer.onward, number, w->search->budget);
 }
 
 /* Whether some row that is not left out leads to a state that will be looked at later, or that
@@ -97,9 +109,11 @@ static bool leads_on(struct worker *w, const struct open *open, uint32_t from,
                      const struct left *left) {
   const struct rows *rows = open->into;
   uint64_t first = first_open(w);
-  bool on = !w->reducer.may_ignore;
+  bool on = false;
   w->reducer.leads_onward = false;
-  for (uint32_t i = from; i < rows->batch.n && w->reducer.may_ignore; i++) {
+  if (!w->reducer.may_ignore || w->search->is_partition)
+    return true;
+  for (uint32_t i = from; i < rows->batch.n; i++) {
     if (goes(rows, from, i, left))
       continue;
     if (!w->reducer.asks_to_fire) {
@@ -108,8 +122,10 @@ static bool leads_on(struct worker *w, const struct open *open, uint32_t from,
         return true;
       continue;
     }
+    if (rows->answer[i] != STORE_NEW && first == STORE_NONE && rows->ref[i] == open->name)
+      continue; /* its own mark is not set yet */
     const enum onward_mark mark =
-        rows->answer[i] == STORE_NEW ? ONWARD_OPEN : mark_of(w, open, rows->ref[i], first);
+        rows->answer[i] == STORE_NEW ? ONWARD_OPEN : mark_of(w, rows->ref[i], first);
     on |= mark == ONWARD_OPEN;
     w->reducer.leads_onward |= mark == ONWARD_LEADS;
   }
@@ -117,6 +133,11 @@ static bool leads_on(struct worker *w, const struct open *open, uint32_t from,
 }
 
 /* ---- what it brings -------------------------------------------------------------------- */
+
+/* Only of its own states can a partition tell whether they are reached. */
+static bool is_own(const struct worker *w, const struct rows *rows, uint32_t i) {
+  return w->owns == NULL || w->owns(w, rows_at(rows, i), rows->raw[i]);
+}
 
 /* One of the rows from this one on that are left out is noted. They are hashed. */
 static void note_left(struct worker *w, const struct open *open, enum search_grade grade,
@@ -127,6 +148,10 @@ static void note_left(struct worker *w, const struct open *open, enum search_gra
     i++;
   if (i == rows->batch.n) { /* a guess that left out nothing saves nothing */
     worth_note_nothing(&w->reducer.worth, grade);
+    return;
+  }
+  if (!is_own(w, rows, i)) {
+    worth_note_next(&w->reducer.worth, grade);
     return;
   }
   if (rows->has_parents)
@@ -175,7 +200,7 @@ static void note_walk(struct worker *w, const struct open *open) {
     here.raw = rows->raw[at];
     here.hashed = true;
   }
-  if (steps > 0) {
+  if (steps > 0 && is_own(w, rows, at)) {
     w->search->store_kind->find(w->store, rows, at, at + 1);
     worth_note_walk(&w->reducer.worth, rows->raw[at], rows->answer[at] != STORE_NEW);
   }

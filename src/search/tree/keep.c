@@ -25,8 +25,9 @@ static void tell_matched(const struct tdtree *nodes, const struct rows *rows, ui
  * and is not new to the order then. False if memory ran out. */
 static bool add_node(struct tree *tree, struct rows *rows, uint32_t i, uint32_t entry) {
   const struct ts_edge *edge = &rows->batch.edge[i];
-  bool root = rows->pred[i] == STORE_NONE, later = false;
-  uint32_t pred = root ? TDTREE_NONE : tdtree_node(rows->pred[i]);
+  const uint64_t from = tree->worker->search->is_partition ? rows->parent[i] : rows->pred[i];
+  bool later = false;
+  uint32_t pred = from == STORE_NONE ? TDTREE_NONE : tdtree_node(from);
   uint32_t node =
       tdtree_add(&tree->nodes, pred, edge->event, rows->ref[i], rows_at(rows, i), edge->length);
   if (node == TDTREE_NONE)
@@ -162,7 +163,7 @@ bool tree_listen(struct tree *tree) {
   tree->nodes.in_turn = (w->order->traits & FRONTIER_SHORTEST) != 0;
   tree->nodes.watches = &w->watches;
   tree->chains = s->options->forget.chain;
-  bool counts = tree->chains || tree_asks(tree, STRATEGY_OUT_DEGREE);
+  bool counts = (tree->chains || tree_asks(tree, STRATEGY_OUT_DEGREE)) && !s->is_partition;
   unsigned looked = tree->nodes.hooks.matched != NULL ? WATCH_LOOKED : 0;
   watches_add(&w->watches,
               (struct watch){.hears = WATCH_ANSWERED | looked | (counts ? WATCH_FIRED : 0u),
@@ -210,6 +211,11 @@ static void save_memory(struct tree *tree) {
 static uint64_t drop(struct tree *tree, uint64_t n) {
   const struct forget_kind *kind = tree->forget_kind;
   return kind->traits & FORGET_DROPS ? kind->drop(tree->forget, n) : 0;
+}
+
+void tree_set_room(struct search *s, uint64_t states) {
+  s->tree->most_stored = states;
+  tree_shrink(s->tree);
 }
 
 void tree_shrink(struct tree *tree) {

@@ -198,6 +198,8 @@ static bool leave(struct tdtree *tree, uint32_t *node, uint32_t n) {
       uint32_t pred = at->pred;
       if (tree->hooks.leaves != NULL)
         fine = tree->hooks.leaves(tree->hooks.context, node[i]) && fine;
+      if (at->flags & TDTREE_REMOTE)
+        fine = tree->remote_leaves(tree->partition, at->event) && fine;
       tree->pinned -= at->ref != STORE_NONE;
       tree->n--;
       give_back(tree, node[i]);
@@ -228,6 +230,10 @@ bool tdtree_shut(struct tdtree *tree, const uint32_t *node, uint64_t n) {
     }
   }
   return leave(tree, leaving, leave_now) && fine;
+}
+
+bool tdtree_release(struct tdtree *tree, uint32_t node) {
+  return !unref(tree, node) || leave(tree, &node, 1);
 }
 
 uint64_t tdtree_unpin(struct tdtree *tree, uint32_t node) {
@@ -323,7 +329,9 @@ const char *tdtree_check(const struct tdtree *tree) {
       refs[at->pred]++;
   }
   for (uint32_t i = 0; i < tree->made && broken == NULL; i++)
-    if (!is_free(tree, i) && (refs[i] != tdtree_at(tree, i)->refs || refs[i] == 0))
+    if (!is_free(tree, i) &&
+        (tree->partition != NULL ? refs[i] > tdtree_at(tree, i)->refs
+                                 : refs[i] != tdtree_at(tree, i)->refs || refs[i] == 0))
       broken = "tree: a node has not as many references as are counted";
   budget_free(tree->budget, BUDGET_OTHER, refs, bytes);
   return broken;

@@ -31,7 +31,8 @@ enum tdtree_flags {
   TDTREE_LISTED = 8,     /* free for who forgets states */
   TDTREE_DROPPED = 16,   /* open, and its state is gone: it will be reached again */
   TDTREE_GRAFTED = 32,   /* no initial state: event.choice is its number among the parents */
-  TDTREE_OF_FEW = 64     /* as OPEN_OF_FEW of the edge that led here */
+  TDTREE_OF_FEW = 64,    /* as OPEN_OF_FEW of the edge that led here */
+  TDTREE_REMOTE = 128    /* a root whose event names a partition and its predecessor there */
 };
 
 struct tdtree_node {
@@ -88,6 +89,10 @@ struct tdtree {
   struct pack *pack; /* NULL: the store gives states back */
   struct budget *budget;
   struct tdtree_hooks hooks;
+  /* In a partition, where nodes are also held from outside: told the event of a TDTREE_REMOTE
+   * node that leaves. False if memory ran out. Else NULL. */
+  bool (*remote_leaves)(void *partition, struct ts_event);
+  void *partition;
   const struct watches *watches; /* told of closings, too; or NULL */
 };
 
@@ -131,6 +136,13 @@ uint32_t tdtree_next_open(const struct tdtree *, uint32_t *cursor);
 /* Open nodes are closed: each leaves the tree unless it has children there, and so may those
  * that it came from. False if a hook failed. */
 bool tdtree_shut(struct tdtree *, const uint32_t *node, uint64_t n);
+
+/* Adds a reference to a node, for a child that is not in this tree or not yet; and takes one
+ * away, after which it may leave. False if a hook failed. */
+static inline void tdtree_hold(struct tdtree *tree, uint32_t node) {
+  tdtree_at(tree, node)->refs++;
+}
+bool tdtree_release(struct tdtree *, uint32_t node);
 
 /* All events of a node were fired, and its state need not be kept any longer: its ref, or
  * STORE_NONE. */

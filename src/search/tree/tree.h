@@ -56,7 +56,7 @@ static inline bool tree_names_states(const struct search *s) {
 /* Of a state reached from the one with number `pred`; `depth`: what it is without a tree. */
 static inline uint64_t tree_depth(const struct search *s, uint64_t pred, uint64_t depth) {
   const struct tdtree *nodes = tree_nodes(s);
-  if (nodes == NULL)
+  if (nodes == NULL || s->is_partition)
     return depth;
   return pred == STORE_NONE ? 0 : (uint64_t)tdtree_at(nodes, tdtree_node(pred))->depth + 1;
 }
@@ -87,6 +87,8 @@ uint64_t tree_room_left(struct tree *);
 static inline uint64_t tree_room(struct search *s) {
   return s->tree == NULL ? UINT64_MAX : tree_room_left(s->tree);
 }
+/* From now on at most that many states are stored; what is above that is forgotten now. */
+void tree_set_room(struct search *, uint64_t states);
 /* Memory ran out: forgets a part, and from now on no more are kept than there are less that
  * part. False: nothing can be forgotten. */
 bool tree_make_room(struct search *);

@@ -39,7 +39,8 @@ bool tree_open(struct worker *w, int32_t (*tick)(void *worker)) {
   tree->most_stored = options->forget.cache_size > 0 ? options->forget.cache_size : UINT64_MAX;
   if (tree_forgets_once(w) && !needs_nodes(w))
     return tree_begin_forgetting(tree) && once_listen(tree);
-  return late_may_wait(w) && !s->resumes_tree ? late_begin(tree) : tree_begin(tree);
+  const bool waits = late_may_wait(w) && !s->resumes_tree && !s->is_partition;
+  return waits ? late_begin(tree) : tree_begin(tree);
 }
 
 void tree_attend(struct worker *w) {

@@ -47,7 +47,7 @@ void worth_open(struct worth *w, const struct search_reduce_options *options) {
 void worth_tried(struct worth *w, enum search_grade grade, uint64_t work) {
   struct worth_grade *g = &w->grade[grade];
   g->work += work;
-  if (g->work > DEAR && !w->always)
+  if (g->work > DEAR && !w->always && !w->follows)
     w->judge = w->next_look = w->turn; /* at once */
   if (++g->tried >= LATE) {
     g->tried /= 2;
@@ -188,7 +188,8 @@ void worth_look(struct worth *w) {
     w->full_states /= 2;
     w->full_events /= 2;
   }
-  if (w->turn >= w->judge && !w->always)
+  const bool judges = !w->always && !w->follows;
+  if (w->turn >= w->judge && judges)
     judge(w);
   const bool samples = w->turn >= w->next_sample;
   if (samples)
@@ -198,6 +199,6 @@ void worth_look(struct worth *w) {
     if (samples ? !w->grade[i].stopped : worth_is_active(w, (enum search_grade)i))
       w->tries |= 1u << i;
   w->next_look = samples ? w->turn + 1 : w->next_sample;
-  if (w->judge < w->next_look && !w->always)
+  if (w->judge < w->next_look && judges)
     w->next_look = w->judge;
 }

@@ -50,6 +50,7 @@ struct worth {
   uint64_t few_notes;   /* and notes */
   unsigned tries;       /* the grades that are worth a try in the state at hand, 1 << grade */
   bool always;          /* none rests or stops */
+  bool follows; /* it takes no notes and judges nothing: `stopped` is set from outside */
   uint64_t full_states, full_events; /* fired in full, of late */
   uint64_t judged;                   /* the turn at which they were judged last */
   uint32_t walks, lost;              /* walks since; their ends that were not reached so far */
@@ -93,6 +94,15 @@ static inline bool worth_walks(const struct worth *w) {
 }
 /* It ended in a state with this hash. */
 void worth_note_walk(struct worth *, uint64_t raw, bool is_stored);
+/* The event cannot be noted: the next one is to be. */
+static inline void worth_note_next(struct worth *w, enum search_grade grade) {
+  w->grade[grade].wins--;
+}
+/* Makes it one that follows. */
+static inline void worth_follow(struct worth *w) {
+  w->follows = true;
+  w->age = 0;
+}
 /* It turned out that there was no such event. */
 void worth_note_nothing(struct worth *, enum search_grade);
 /* Finds out what is to be tried from now on, and judges if it is time. */

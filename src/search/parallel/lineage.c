@@ -1,0 +1,135 @@
+/* lineage.c - a log of parents, coded by differences. See lineage.h.
+ *
+ * Rows arrive in runs from one sender, in which parents ascend in small steps. An entry is a
+ * byte with that step in its high half and nth in its low half. ESCAPE in a half means that
+ * numbers of seven bits per byte follow: for the parent either twice the step, or twice the
+ * partition plus one and then the parent itself. Each block starts with the second form, so
+ * that a lookup decodes one block at most.
+ */
+#include "search/parallel/lineage.h"
+
+#include "base/array.h"
+#include "store/room/save.h"
+#include "store/store.h"
+
+enum { BLOCK = 256, ESCAPE = 15, MOST_BYTES = 1 + 3 * 10, PIECE = 256 };
+
+static uint8_t *put_number(uint8_t *at, uint64_t number) {
+  for (; number >= 0x80; number >>= 7)
+    *at++ = (uint8_t)(number | 0x80);
+  *at++ = (uint8_t)number;
+  return at;
+}
+
+static uint64_t take_number(const uint8_t **at) {
+  uint64_t number = 0;
+  for (uint32_t shift = 0;; shift += 7) {
+    const uint8_t byte = *(*at)++;
+    number |= (uint64_t)(byte & 0x7F) << shift % 64;
+    if (byte < 0x80)
+      return number;
+  }
+}
+
+/* Grows by an eighth: near the end of the budget, half as much again would be too much. */
+static bool reserve(struct lineage *l, uint32_t states) {
+  const uint64_t needed = l->used + (uint64_t)states * MOST_BYTES;
+  if (needed > l->room) {
+    const uint64_t room = array_size(needed + l->room / 8);
+    uint8_t *code = array_resize(l->budget, BUDGET_PARENTS, l->code, l->room, room);
+    if (code == NULL)
+      return false;
+    l->code = code;
+    l->room = room;
+  }
+  while ((l->n + states) / BLOCK >= l->block_room) {
+    uint64_t *block =
+        array_grow(l->budget, BUDGET_PARENTS, l->block, &l->block_room, sizeof *block);
+    if (block == NULL)
+      return false;
+    l->block = block;
+  }
+  return true;
+}
+
+static inline uint8_t *put_step(uint8_t *at, struct lineage_step step, bool follows,
+                                uint64_t ahead) {
+  const bool is_near = follows && ahead < ESCAPE;
+  *at++ = (uint8_t)((is_near ? ahead : ESCAPE) << 4 | (step.nth < ESCAPE ? step.nth : ESCAPE));
+  if (!follows)
+    at = put_number(put_number(at, 2 * (uint64_t)step.partition + 1), step.parent + 1);
+  else if (!is_near)
+    at = put_number(at, 2 * ahead);
+  return step.nth < ESCAPE ? at : put_number(at, step.nth);
+}
+
+static void add_listed(struct lineage *l, const struct rows *rows, const uint32_t *row,
+                       uint32_t n) {
+  struct lineage_step last = l->last;
+  uint8_t *at = l->code + l->used;
+  for (uint32_t k = 0; k < n; k++) {
+    const struct ts_event event = rows->batch.edge[row[k]].event;
+    const struct lineage_step step = {rows->pred[row[k]], event.action, event.choice};
+    const bool begins = (l->n + k) % BLOCK == 0;
+    if (begins)
+      l->block[l->n_blocks++] = (uint64_t)(at - l->code);
+    at = put_step(at, step,
+                  !begins && step.partition == last.partition && step.parent >= last.parent,
+                  step.parent - last.parent);
+    last = step;
+  }
+  l->n += n;
+  l->last = last;
+  l->used = (uint64_t)(at - l->code);
+}
+
+bool lineage_add(struct lineage *l, const struct rows *rows, uint32_t from, uint32_t to) {
+  uint32_t fresh[PIECE];
+  if (!reserve(l, to - from))
+    return false;
+  while (from < to) {
+    uint32_t n = 0;
+    for (const uint32_t end = to - from < PIECE ? to : from + PIECE; from < end; from++) {
+      fresh[n] = from; /* without a branch: it could not be predicted */
+      n += rows->answer[from];
+    }
+    add_listed(l, rows, fresh, n);
+  }
+  return true;
+}
+
+struct lineage_step lineage_get(const struct lineage *l, uint64_t number) {
+  const uint8_t *at = l->code + l->block[number / BLOCK];
+  struct lineage_step step = {0};
+  for (uint64_t left = number % BLOCK + 1; left > 0; left--) {
+    const uint8_t byte = *at++;
+    const uint64_t code = byte >> 4 == ESCAPE ? take_number(&at) : 2 * (uint64_t)(byte >> 4);
+    if (code % 2 == 1) {
+      step.partition = (uint32_t)(code / 2);
+      step.parent = take_number(&at) - 1;
+    } else {
+      step.parent += code / 2;
+    }
+    step.nth = (byte & ESCAPE) == ESCAPE ? (uint32_t)take_number(&at) : byte & (uint32_t)ESCAPE;
+  }
+  return step;
+}
+
+bool lineage_pass(struct lineage *l, struct sink *sink) {
+  void *code = l->code, *block = l->block;
+  sink_section(sink, "lineage");
+  sink_pass_number(sink, &l->n);
+  sink_pass(sink, &l->last, sizeof l->last);
+  const bool fine = array_pass(sink, l->budget, BUDGET_PARENTS, &code, &l->room, &l->used, 1) &&
+                    array_pass(sink, l->budget, BUDGET_PARENTS, &block, &l->block_room,
+                               &l->n_blocks, sizeof *l->block);
+  l->code = code;
+  l->block = block;
+  return fine;
+}
+
+void lineage_free(struct lineage *l) {
+  array_free(l->budget, BUDGET_PARENTS, l->code, l->room);
+  array_free(l->budget, BUDGET_PARENTS, l->block, l->block_room * sizeof *l->block);
+  *l = (struct lineage){.budget = l->budget};
+}

@@ -1,0 +1,34 @@
+/* lineage.h - how each state of a partition was first reached, in one or two bytes.
+ *
+ * The parent is a state of any partition, so the bit string of error/parents.h does not apply.
+ */
+#ifndef CAIRN_SEARCH_PARALLEL_LINEAGE_H
+#define CAIRN_SEARCH_PARALLEL_LINEAGE_H
+
+#include "store/rows.h"
+
+struct lineage_step {
+  uint64_t parent;    /* its number in its partition; STORE_NONE: this is an initial state */
+  uint32_t partition; /* of the parent */
+  uint32_t nth;       /* as worker_follow() takes it, or which initial state */
+};
+
+struct lineage {
+  uint64_t n;               /* states */
+  struct lineage_step last; /* of the last one */
+  uint8_t *code;
+  uint64_t used, room;
+  uint64_t *block; /* where in `code` each block of states begins */
+  uint64_t n_blocks, block_room;
+  struct budget *budget;
+};
+
+/* Adds the new states among rows [from, to): `pred` is the parent, and the event of the edge
+ * holds the partition and nth. False, and nothing is added, if the budget is exhausted. */
+bool lineage_add(struct lineage *, const struct rows *, uint32_t from, uint32_t to);
+struct lineage_step lineage_get(const struct lineage *, uint64_t number);
+/* Saves it, or loads it into an empty one. False if memory ran out or the sink refused. */
+bool lineage_pass(struct lineage *, struct sink *);
+void lineage_free(struct lineage *);
+
+#endif

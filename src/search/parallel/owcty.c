@@ -1,0 +1,117 @@
+/* owcty.c - accepting cycles in a parallel search.
+ *
+ * The algorithm of cycles/owcty.c, as passes of several rounds each (sweep.h). If the set does
+ * not become empty, one more pass gives each of its states a predecessor: the source of an
+ * accepting arc where the pass begins, and elsewhere the state from which it was reached first.
+ * Links of the second kind alone form no cycle, so going backwards ends in an accepting one.
+ */
+#include "search/parallel/sweep.h"
+
+static void run_pass(struct team *t, team_job *begin) {
+  team_each(t, begin, t->sum.stored / 64);
+  while (t->sum.count + t->sum.rows > 0 && !t->stop) {
+    transport_exchange(&t->transport);
+    team_round(t, sweep_round, t->sum.count + t->sum.rows);
+    team_save_if_due(t);
+  }
+}
+
+/* Returns the size of the stable set. */
+static uint64_t narrow(struct team *t) {
+  uint64_t left = t->sum.level_end, before = UINT64_MAX;
+  while (left > 0 && left < before && !t->stop) {
+    run_pass(t, sweep_begin_reach);
+    if (!t->stop)
+      run_pass(t, sweep_begin_trim);
+    team_each(t, sweep_measure, t->sum.stored / 64);
+    before = left;
+    left = t->sum.count;
+  }
+  return left;
+}
+
+struct link {
+  struct lineage_step step;
+  uint64_t again;
+};
+
+/* Collective. */
+static struct link link_of(struct team *t, struct lineage_step state) {
+  struct partition *p = team_partition(t, state.partition);
+  struct link link = {0};
+  bool again = false;
+  if (p != NULL)
+    link.step = sweep_link(p, state.parent, &again);
+  link.again = again;
+  transport_merge(&t->transport, &link, sizeof link);
+  return link;
+}
+
+/* Collective: from a state of the set in this partition to one on a cycle. */
+static struct lineage_step find_cycle(struct team *t, uint32_t partition) {
+  const struct partition *p = team_partition(t, partition);
+  uint64_t first = p == NULL ? 0 : sweep_first(p);
+  transport_merge(&t->transport, &first, sizeof first);
+  struct lineage_step at = {first, partition, 0};
+  while (at.parent != STORE_NONE) {
+    const struct link link = link_of(t, at);
+    if (link.again)
+      break;
+    at = link.step;
+  }
+  return at;
+}
+
+/* Collective: the number of events of the cycle, which are written before `end` unless NULL. */
+static uint64_t go_round(struct team *t, struct lineage_step start, struct ts_event *end) {
+  struct lineage_step at = start;
+  uint64_t n = 0;
+  do {
+    at = link_of(t, at).step;
+    n++;
+    if (end != NULL)
+      *--end = (struct ts_event){TS_NONE, at.nth};
+  } while (at.parent != start.parent || at.partition != start.partition);
+  return n;
+}
+
+/* False if memory ran out, or the set stayed only because a counter overflowed. */
+static bool note_cycle(struct team *t, uint32_t partition) {
+  struct route path = {0};
+  uint64_t n = 0;
+  run_pass(t, sweep_begin_link);
+  if (t->stop)
+    return true;
+  const struct lineage_step start = find_cycle(t, partition);
+  bool fine = start.parent != STORE_NONE;
+  if (fine && t->whole.options->parents && t->sum.error == 0) {
+    n = go_round(t, start, NULL);
+    fine = trace_stem(t, start.partition, start.parent, n, &path);
+  }
+  if (fine && n > 0) {
+    path.n += n;
+    go_round(t, start, path.event + path.n);
+  }
+  if (fine) {
+    const bool is_shown = n > 0 && t->transport.first == 0 && trace_follow(t, &path);
+    worker_note_cycle(&t->worker, path.event, is_shown ? path.n : 0, n);
+    t->cycles++;
+  }
+  trace_close(t, &path);
+  return fine;
+}
+
+bool owcty_look(struct team *t) {
+  team_each(t, sweep_open, t->sum.stored / 64);
+  bool fine = t->sum.count == 0;
+  t->is_sweeping = true;
+  if (fine && narrow(t) > 0 && !t->stop) {
+    uint32_t partition = 0;
+    while (t->status[partition].count == 0)
+      partition++;
+    fine = note_cycle(t, partition);
+  }
+  t->is_sweeping = false;
+  team_each(t, sweep_close, 0);
+  return fine;
+}

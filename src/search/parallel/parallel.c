@@ -1,0 +1,261 @@
+/* parallel.c - a parallel search from its opening to its verdict. Read search() first.
+ *
+ * Levels are complete before the next one begins, so depths and shortest counterexamples are
+ * those of a sequential search. The round that stores the last rows of a level already expands
+ * the next.
+ */
+#include "search/parallel/parallel.h"
+#include "search/parallel/team.h"
+
+#include "base/array.h"
+#include "base/clock.h"
+#include "store/room/save.h"
+
+enum {
+  ROUND_BYTES = 1 << 20, /* that a partition sends in a round, */
+  ROUND_PART = 64,       /* or this fraction of its memory, if that is less */
+  BOX_BYTES = 16 << 10,  /* a box is not made smaller, where memory allows */
+  PACKED_FROM = 128,     /* bytes of a row */
+  RESERVE_PART = 128,    /* of the budget stays with the whole, for levels and the trail */
+  LOOK_GROWS = 8,        /* times as many states between two looks for cycles */
+  COLLECT_PART = 64,     /* a collection phase lasts while unrefs are this part of the tree */
+  CACHE_PART = 16        /* of the room that the tree leaves: states expanded in one round */
+};
+
+static inline uint64_t least(uint64_t a, uint64_t b) {
+  return a < b ? a : b;
+}
+
+/* ---- saving ---------------------------------------------------------------------------- */
+
+static bool pass_whole(struct team *t, struct sink *sink) {
+  struct search *s = &t->whole;
+  double seconds = s->before + (clock_now() - s->began);
+  void *ends = t->level_end;
+  sink_section(sink, "team");
+  sink_same(sink, t->transport.n, "was written for another number of partitions");
+  sink_same(sink, t->is_packed, "was written for another transport");
+  sink_pass(sink, &t->at, sizeof t->at);
+  sink_pass(sink, &seconds, sizeof seconds);
+  s->before = sink_is_read(sink) ? seconds : s->before;
+  search_pass_moves(s->result, sink);
+  if (t->mask != NULL)
+    sink_pass(sink, t->mask, ts_stride(s->shape));
+  const bool fine = array_pass(sink, s->budget, BUDGET_OPEN, &ends, &t->ends_room, &t->n_ends,
+                               sizeof *t->level_end);
+  t->level_end = ends;
+  return fine;
+}
+
+static void save(struct search *whole, struct sink *sink) {
+  struct team *t = (struct team *)(void *)whole;
+  pass_whole(t, sink);
+  for (uint32_t i = 0; i < t->transport.n_local; i++)
+    partition_save(t->partition[i], sink);
+}
+
+/* ---- opening --------------------------------------------------------------------------- */
+
+/* What can be divided, whether or not the system's compiler is running now. */
+static uint64_t memory_left(const struct budget *budget) {
+  const uint64_t nominal = budget_left_nominal(budget);
+  const uint64_t real = budget_left(budget) + budget_used(budget, BUDGET_CODE);
+  return nominal > 0 ? least(nominal, real) : budget_left(budget);
+}
+
+/* Rank 0 decides. */
+static void choose_sizes(struct team *t) {
+  const struct search_options *options = t->whole.options;
+  const uint64_t n = t->transport.n;
+  const uint64_t most = memory_left(t->whole.budget) / t->transport.n_local / ROUND_PART;
+  const uint64_t smallest = WIRE_HEAD + 2 * wire_row_bytes(t);
+  uint64_t room = least(ROUND_BYTES / n > BOX_BYTES ? ROUND_BYTES / n : BOX_BYTES, most / n);
+  room = options->parallel.box_bytes > 0 ? options->parallel.box_bytes : room;
+  t->at.room = room > smallest ? room : smallest;
+  t->at.look = LOOK_GROWS;
+  if (options->reduce.kind != NULL || t->keeps_nodes)
+    t->at.window = UINT64_C(1) << bits_for(2 * n * t->at.room / waiting_bytes(t));
+  if (t->transport.first != 0)
+    t->at = (struct team_progress){0};
+  transport_merge(&t->transport, &t->at, sizeof t->at);
+}
+
+static size_t table_bytes(const struct team *t) {
+  return t->transport.n * (sizeof *t->status + figures_report_bytes() + team_summary_bytes(t)) +
+         t->transport.n_local * sizeof(struct partition *) + ts_stride(t->whole.shape);
+}
+
+/* What has an entry for each partition, in one block. */
+static bool open_tables(struct team *t) {
+  const uint32_t n = t->transport.n;
+  t->status = budget_map(t->whole.budget, BUDGET_OTHER, table_bytes(t), false);
+  if (t->status == NULL)
+    return false;
+  uint8_t *at = (uint8_t *)(t->status + n);
+  t->summaries = t->whole.options->summary == NULL ? NULL : at;
+  at += n * team_summary_bytes(t);
+  t->reports = at;
+  t->partition = (struct partition **)(void *)(at + n * figures_report_bytes());
+  t->mask = t->keeps_nodes ? (uint64_t *)(void *)(t->partition + t->transport.n_local) : NULL;
+  return true;
+}
+
+static bool open_partitions(struct team *t) {
+  struct sink *resume = t->whole.options->checkpoint.resume;
+  if ((resume != NULL && !pass_whole(t, resume)) ||
+      !transport_make_boxes(&t->transport, t->at.room))
+    return false;
+  const uint64_t left = memory_left(t->whole.budget);
+  t->share = (left - left / RESERVE_PART) / t->transport.n_local;
+  if (t->whole.store_kind->sized || t->keeps_nodes ||
+      resume != NULL) /* these take much at once */
+    search_await_memory(&t->whole, left - left / 4);
+  for (uint32_t i = 0; i < t->transport.n_local; i++)
+    if (!partition_open(t, t->transport.first + i))
+      return false;
+  return resume == NULL || sink_commit(resume);
+}
+
+static bool open_team(struct team *t) {
+  struct search *s = &t->whole;
+  const struct search_parallel_options *asked = &s->options->parallel;
+  const bool is_resumed = s->options->checkpoint.resume != NULL;
+  s->save = save;
+  t->finds_cycles = (t->worker.engine->needs & ENGINE_CYCLES) != 0;
+  t->worker.engine = engines[0];
+  t->keeps_nodes = s->options->forget.kind != NULL;
+  t->is_packed = asked->ranks != NULL || ts_stride(s->shape) >= PACKED_FROM;
+  const bool fine = transport_open(&t->transport, asked->partitions, asked->threads,
+                                   asked->ranks, s->budget) &&
+                    open_tables(t) && search_open_notes(s->result, s->shape) &&
+                    worker_open_walk(&t->worker);
+  if (!transport_all(&t->transport, fine))
+    return false;
+  if (!is_resumed)
+    choose_sizes(t);
+  return transport_all(&t->transport, open_partitions(t)) &&
+         (is_resumed || t->mask == NULL || transport_all(&t->transport, locality_choose(t)));
+}
+
+static void close_team(struct team *t) {
+  struct budget *budget = t->whole.budget;
+  for (uint32_t i = 0; t->status != NULL && i < t->transport.n_local; i++)
+    partition_close(t->partition[i]);
+  transport_close(&t->transport);
+  if (t->status != NULL)
+    budget_unmap(budget, BUDGET_OTHER, t->status, table_bytes(t));
+  array_free(budget, BUDGET_OPEN, t->level_end, t->ends_room * sizeof *t->level_end);
+}
+
+/* ---- searching ------------------------------------------------------------------------- */
+
+static bool is_decided(const struct team *t) {
+  return (t->sum.error != 0 && !t->whole.options->keep_going) || t->cycles > 0;
+}
+
+/* Keeps an entry to spare, for the states beyond the last level. */
+static bool make_room_for_level(struct team *t) {
+  if (t->n_ends + 2 <= t->ends_room)
+    return true;
+  uint64_t *more =
+      array_grow(t->whole.budget, BUDGET_OPEN, t->level_end, &t->ends_room, sizeof *more);
+  t->level_end = more == NULL ? t->level_end : more;
+  return team_agree(t, more != NULL);
+}
+
+static struct orders orders_of(const struct team *t, bool turns) {
+  const struct search_options *options = t->whole.options;
+  const struct status *sum = &t->sum;
+  const uint64_t most = options->limit.visits, size = options->forget.cache_size;
+  struct orders orders = {.turns = turns, .visits = UINT64_MAX, .only = TS_NONE};
+  orders.collects = (sum->flags & STATUS_TIGHT) != 0;
+  orders.expands = !orders.collects || sum->unrefs <= sum->nodes / COLLECT_PART;
+  if (size > 0)
+    orders.visits = t->transport.n + (size - least(size, sum->nodes)) / CACHE_PART;
+  if (most > 0)
+    orders.visits = least(orders.visits, most - least(most, sum->visited));
+  return orders;
+}
+
+/* Where the limit on states may be reached, partitions store one after the other, each knowing
+ * how many are left. */
+static void make_round(struct team *t, bool turns) {
+  const uint64_t most = t->whole.options->limit.states;
+  const struct status *sum = &t->sum;
+  const uint64_t work =
+      sum->rows + sum->unrefs + (turns ? sum->rows + sum->found - sum->level_end : sum->left);
+  const bool takes_turns = most > 0 && sum->stored + sum->rows > most && !t->keeps_nodes;
+  t->orders = orders_of(t, turns);
+  t->at.levels += turns;
+  transport_exchange(&t->transport);
+  for (uint32_t i = 0; takes_turns && i < t->transport.n; i++) {
+    t->orders.only = i;
+    team_each(t, round_store, 0);
+  }
+  team_round(t, takes_turns ? round_expand : round_search,
+             least(work, t->transport.n * t->at.room / 32 * t->transport.n));
+  if (turns)
+    t->level_end[t->n_ends++] = sum->level_end;
+  team_save_if_due(t);
+}
+
+/* As the sequential engine does, cycles are also looked for on the way; what there is no memory
+ * for is left to the end. */
+static void search(struct team *t) {
+  const struct search_options *options = t->whole.options;
+  const struct status *sum = &t->sum;
+  team_each(t, NULL, 0);
+  while (!t->stop && !is_decided(t)) {
+    const bool is_sent = sum->left == 0 && sum->busy == 0, is_quiet = is_sent && sum->rows == 0;
+    const bool looks = t->finds_cycles && !options->keep_going && sum->level_end >= t->at.look;
+    if (is_quiet && sum->found == sum->level_end)
+      return;
+    if (is_quiet && looks) {
+      owcty_look(t);
+      t->at.look = LOOK_GROWS * sum->level_end;
+    } else if (options->limit.visits > 0 && sum->visited >= options->limit.visits &&
+               sum->left > 0 && sum->rows == 0) {
+      search_limit(&t->whole, SEARCH_MAX_VISITS);
+      t->stop = true;
+    } else if (!is_sent || looks || make_room_for_level(t)) {
+      make_round(t, is_sent && !looks);
+    }
+  }
+}
+
+static void finish(struct team *t) {
+  const struct search_options *options = t->whole.options;
+  const bool may_be_nearer = t->sum.error > t->at.levels && t->at.levels > 0;
+  if (is_decided(t) && !t->stop && options->deadlock_is_error && may_be_nearer)
+    team_each(t, round_finish_level, t->sum.left);
+  if (t->sum.error != 0)
+    trace_error(t);
+  if (t->finds_cycles && !t->stop && !is_decided(t) && !owcty_look(t))
+    search_limit(&t->whole, SEARCH_MEMORY);
+  if (options->summary != NULL && t->whole.result->limit != SEARCH_ANSWERED)
+    figures_merge_summaries(t);
+  figures_finish(t);
+}
+
+void parallel_run(const struct ts *ts, const struct search_options *options,
+                  struct budget *budget, struct search_result *result) {
+  const struct search_parallel_options *asked = &options->parallel;
+  struct team t = {0};
+  search_begin(&t.whole, &t.worker, ts, options, budget, result);
+  if (open_team(&t)) {
+    search(&t);
+    finish(&t);
+  } else {
+    search_give_up(&t.whole);
+  }
+  search_report(&t.whole); /* while the memory is in use */
+  close_team(&t);
+  search_conclude(&t.whole);
+  search_close_parts(&t.whole);
+  result->work = t.sum.work;
+  result->parallel = t.at.figures;
+  result->parallel.partitions = asked->partitions;
+  result->parallel.ranks = asked->ranks == NULL ? 0 : asked->ranks->n;
+  result->parallel.threads =
+      (uint32_t)least(asked->threads > 0 ? asked->threads : 1, t.transport.n_local);
+}

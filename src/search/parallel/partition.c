@@ -1,0 +1,190 @@
+/* partition.c - opening, saving and closing one partition of a parallel search.
+ *
+ * A partition is a search of its own, with the options of the whole changed where they speak of
+ * all states. It reports to nobody: the coordinator reads its status.
+ */
+#include "search/parallel/team.h"
+#include "search/tree/tree.h"
+
+#include "base/array.h"
+#include "base/clock.h"
+#include "store/room/save.h"
+
+/* What OWCTY asks of a store, without the sequential engine's arcs. */
+static const struct engine engine_partition = {.name = "partition",
+                                               .needs = ENGINE_ORDER | ENGINE_CYCLES |
+                                                        ENGINE_GETS | ENGINE_NUMBERS |
+                                                        ENGINE_ONE_MARK | ENGINE_AFTER};
+
+static uint8_t *summary_of(const struct partition *p) {
+  return p->team->summaries + p->me * team_summary_bytes(p->team);
+}
+
+static bool summarise(void *partition, const struct search_visited *visited) {
+  struct partition *p = partition;
+  const struct search_options *whole = p->team->whole.options;
+  p->has_news |=
+      whole->summary->visit(whole->visitor, summary_of(p), visited->state, visited->length);
+  return true;
+}
+
+static bool is_wanted(void *context, const struct search_figures *figures) {
+  (void)context;
+  (void)figures;
+  return !clock_stop_requested();
+}
+
+static bool owns(const struct worker *w, const uint8_t *row, uint64_t raw) {
+  const struct partition *p = (const struct partition *)(const void *)w;
+  return wire_owner(p->team, row, raw) == p->me;
+}
+
+static uint32_t keep_parents(void *partition, struct rows *rows, uint32_t from, uint32_t to,
+                             bool put) {
+  struct partition *p = partition;
+  return !put || lineage_add(&p->lineage, rows, from, to) ? to : from;
+}
+
+static struct search_options options_of(struct partition *p) {
+  const struct search_options *whole = p->team->whole.options;
+  struct search_options options = *whole;
+  const uint32_t n = p->team->transport.n;
+  assert(whole->visit == NULL || whole->summary != NULL);
+  options.store.size = (whole->store.size + n - 1) / n;
+  options.store.move_after = (whole->store.move_after + n - 1) / n;
+  options.forget.cache_size = 0;
+  options.limit.states = options.limit.visits = 0;
+  options.parents = false;
+  options.pause = (struct search_pause_options){0};
+  options.progress = is_wanted;
+  options.stop_compiler = NULL;
+  options.visit = whole->summary == NULL ? NULL : summarise;
+  options.visitor = p;
+  return options;
+}
+
+/* While cycles are looked for, the breadth-first search has nothing under way. */
+static void pass_boxes(struct partition *p, struct sink *sink) {
+  const struct transport *transport = &p->team->transport;
+  struct partition_progress at = p->at;
+  const bool is_empty = p->team->is_sweeping;
+  struct rows fired = p->fired;
+  if (is_empty)
+    at.rows = at.sent = fired.batch.n = 0;
+  sink_pass(sink, &at, sizeof at);
+  rows_pass(&fired, sink);
+  for (uint32_t i = 0; i < transport->n; i++) {
+    struct box *box = transport_outbox(transport, p->me, i);
+    uint64_t used = is_empty ? 0 : box->used;
+    sink_pass_count(sink, &used, transport->room);
+    sink_pass(sink, box->data, used);
+    box->used = is_empty ? box->used : used;
+  }
+  if (sink_is_read(sink)) {
+    p->at = at;
+    p->fired = fired;
+  }
+}
+
+static bool pass_words(struct partition *p, struct sink *sink, enum budget_purpose purpose,
+                       uint64_t **words, uint64_t *room, uint64_t *n) {
+  void *array = *words;
+  const bool fine = array_pass(sink, p->budget, purpose, &array, room, n, sizeof **words);
+  *words = array;
+  return fine;
+}
+
+static bool pass_own(struct partition *p, struct sink *sink) {
+  sink_section(sink, "partition");
+  sink_same(sink, p->me, "belongs to another rank");
+  pass_boxes(p, sink);
+  waiting_pass(p, sink);
+  if (p->team->summaries != NULL)
+    sink_pass(sink, summary_of(p), team_summary_bytes(p->team));
+  return lineage_pass(&p->lineage, sink) &&
+         pass_words(p, sink, BUDGET_OPEN, &p->unref, &p->unref_room, &p->n_unrefs) &&
+         pass_words(p, sink, BUDGET_OTHER, &p->targets, &p->target_room, &p->n_targets);
+}
+
+void partition_save(struct partition *p, struct sink *sink) {
+  search_save(&p->search, sink);
+  pass_own(p, sink);
+}
+
+static bool open_rows(struct partition *p) {
+  const struct ts_shape *shape = p->search.shape;
+  const struct frontier_config config = {.shape = shape,
+                                         .budget = p->budget,
+                                         .truncated = p->result.truncated,
+                                         .reached = p->result.reached,
+                                         .endless = p->result.endless,
+                                         .tick = worker_tick,
+                                         .context = &p->worker};
+  p->out = budget_alloc(p->budget, BUDGET_OPEN, (p->team->transport.n + 8) * sizeof *p->out);
+  p->pack = p->team->is_packed ? pack_open_sparse(shape, p->budget) : NULL;
+  assert(p->pack == NULL || pack_bytes(p->pack) + 20 <= wire_row_bytes(p->team));
+  return p->out != NULL && (p->pack != NULL || !p->team->is_packed) &&
+         frontier_rows_open(&p->fired, &config, rows_enough(shape) + rows_events(shape)) &&
+         rows_open(&p->arrived, shape, p->budget, rows_enough(shape) + 1) && waiting_open(p);
+}
+
+static bool open_search(struct partition *p) {
+  const struct team *t = p->team;
+  const struct search_options *whole = t->whole.options;
+  struct worker *w = &p->worker;
+  p->search.is_partition = true;
+  p->search.began = t->whole.began;
+  w->owns = owns;
+  w->engine = t->finds_cycles ? &engine_partition : w->engine;
+  if (!search_open_parts(&p->search) || !open_rows(p))
+    return false;
+  way_close(&p->search);
+  if (whole->parents)
+    watches_add(
+        &w->watches,
+        (struct watch){.hears = WATCH_ANSWERED, .context = p, .answered = keep_parents});
+  if (p->me != 0)
+    worth_follow(&w->reducer.worth);
+  if (t->keeps_nodes)
+    caching_open(p);
+  if (whole->summary != NULL)
+    whole->summary->begin(whole->visitor, summary_of(p));
+  p->at.is_partial = true; /* the root */
+  return whole->checkpoint.resume == NULL || pass_own(p, whole->checkpoint.resume);
+}
+
+bool partition_open(struct team *t, uint32_t i) {
+  struct budget *budget = budget_share(t->whole.budget, t->share);
+  struct partition *p =
+      budget == NULL ? NULL : budget_map(budget, BUDGET_OTHER, sizeof *p, false);
+  if (p == NULL) {
+    budget_close(budget);
+    return false;
+  }
+  t->partition[i - t->transport.first] = p;
+  p->team = t;
+  p->me = i;
+  p->status = &t->status[i];
+  p->budget = p->lineage.budget = budget;
+  p->options = options_of(p);
+  search_begin(&p->search, &p->worker, t->whole.ts, &p->options, budget, &p->result);
+  return open_search(p);
+}
+
+void partition_close(struct partition *p) {
+  if (p == NULL)
+    return;
+  struct budget *budget = p->budget;
+  search_close_parts(&p->search);
+  search_result_free(&p->result);
+  rows_close(&p->fired, budget);
+  rows_close(&p->arrived, budget);
+  pack_close(p->pack);
+  waiting_close(p);
+  lineage_free(&p->lineage);
+  budget_free(budget, BUDGET_OPEN, p->out, (p->team->transport.n + 8) * sizeof *p->out);
+  array_free(budget, BUDGET_OPEN, p->unref, p->unref_room * sizeof *p->unref);
+  array_free(budget, BUDGET_OTHER, p->targets, p->target_room * sizeof *p->targets);
+  budget_unmap(budget, BUDGET_OTHER, p, sizeof *p);
+  budget_close(budget);
+}

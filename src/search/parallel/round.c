@@ -1,0 +1,279 @@
+/* round.c - what a partition does in one round of the breadth-first search.
+ *
+ * It stores the rows that have arrived, and then expands states of the current level until a
+ * box is full. Both halves are made of the steps of a sequential search (step.h).
+ */
+#include "search/fire.h"
+#include "search/parallel/team.h"
+#include "search/step.h"
+#include "search/tree/tree.h"
+
+#include "base/array.h"
+
+/* ---- storing --------------------------------------------------------------------------- */
+
+static void hear(struct partition *p, enum wire_note kind, uint64_t value) {
+  (kind < WIRE_KEEPS ? waiting_hear : caching_hear)(p, kind, value);
+}
+
+static void make_initial(struct rows *rows) {
+  for (uint32_t i = 0; i < rows->batch.n; i++) {
+    rows->pred[i] = rows->parent[i] = STORE_NONE;
+    rows->batch.edge[i].event.action = TS_NONE;
+  }
+}
+
+/* Beyond a limit rows are only looked up: it matters whether any state is left out. */
+static void look_up(struct partition *p, uint64_t depth) {
+  struct rows *rows = &p->arrived;
+  struct search_figures *figures = &p->worker.figures;
+  p->search.store_kind->find(p->worker.store, rows, 0, rows->batch.n);
+  for (uint32_t i = 0; i < rows->batch.n; i++) {
+    if (rows->answer[i] == STORE_NEW) {
+      search_limit(&p->search, p->refuses);
+      rows->batch.edge[i].note = 0;
+      continue;
+    }
+    figures->matched++;
+    figures->events += depth > 0;
+  }
+}
+
+/* False if memory ran out. */
+static bool note_targets(struct partition *p) {
+  const struct rows *rows = &p->arrived;
+  p->n_targets = p->worker.figures.stored / 64 + 1;
+  while (p->n_targets > p->target_room) {
+    uint64_t *more =
+        array_grow(p->budget, BUDGET_OTHER, p->targets, &p->target_room, sizeof *more);
+    if (more == NULL)
+      return false;
+    p->targets = more;
+  }
+  for (uint32_t i = 0; i < rows->batch.n; i++)
+    if (rows->batch.edge[i].note & WIRE_ACCEPTING)
+      bits_set(p->targets, rows->ref[i]);
+  return true;
+}
+
+static void put(struct partition *p, uint64_t depth) {
+  struct worker *w = &p->worker;
+  struct open_range range = {&p->arrived, 0, p->arrived.batch.n, OPEN_PUT, .depth = depth};
+  step_ask(w, &range);
+  if (p->result.cut_in_move)
+    return;
+  if (p->team->keeps_nodes)
+    caching_link(p, range.to, depth);
+  w->asked = &range;
+  if (!w->order->settled(w->frontier, &range))
+    search_limit(&p->search, SEARCH_MEMORY);
+  w->asked = NULL;
+}
+
+static void take(struct partition *p) {
+  const struct team *t = p->team;
+  struct worker *w = &p->worker;
+  struct search *s = &p->search;
+  const uint64_t depth = t->at.levels - t->orders.turns;
+  if (depth == 0)
+    make_initial(&p->arrived);
+  (p->refuses == SEARCH_NO_LIMIT ? put : look_up)(p, depth);
+  if (s->stop)
+    return;
+  if (w->reducer.asks_to_fire)
+    waiting_answer(p);
+  if (t->finds_cycles && !note_targets(p))
+    search_limit(s, SEARCH_MEMORY);
+  if (w->figures.stored >= s->moving.look && !s->stop)
+    search_move_if_due(s);
+}
+
+/* Under a limit on states, a partition gets all that is left: either everything fits, or the
+ * partitions take turns. */
+static void set_limits(struct partition *p) {
+  const struct team *t = p->team;
+  const struct search_limit_options *limit = &t->whole.options->limit;
+  const uint64_t left = limit->states > t->sum.stored ? limit->states - t->sum.stored : 0;
+  p->options.limit.states = limit->states == 0 ? 0 : p->worker.figures.stored + left;
+  p->refuses = limit->states > 0 && left == 0 ? SEARCH_MAX_STATES : SEARCH_NO_LIMIT;
+  if (limit->depth > 0 && t->at.levels - t->orders.turns > limit->depth)
+    p->refuses = SEARCH_MAX_DEPTH;
+}
+
+void round_store(struct partition *p) {
+  const struct team *t = p->team;
+  if (t->orders.only != TS_NONE && t->orders.only != p->me)
+    return;
+  set_limits(p);
+  if (t->keeps_nodes)
+    caching_make_room(p);
+  wire_begin(p);
+  wire_receive(p, hear, take);
+  if (t->orders.collects)
+    caching_send_unrefs(p);
+  wire_end_notes(p);
+}
+
+/* ---- expanding ------------------------------------------------------------------------- */
+
+static void tag_accepting(struct partition *p, const struct open *open, uint32_t from) {
+  const struct ts *ts = p->search.ts;
+  const struct ts_code *code = ts_code(ts);
+  struct rows *rows = &p->fired;
+  for (uint32_t i = from; i < rows->batch.n; i++)
+    if (code->marks(ts, open->row, open->length, rows->batch.edge[i].event) & 1)
+      rows->number[i] |= wire_tag(0, 0, WIRE_ACCEPTING);
+}
+
+/* Rows from this one on are successors of the state, from number *nth on. */
+static inline void tag(struct partition *p, const struct open *open, uint32_t from,
+                       uint64_t node, unsigned flags, uint32_t *nth) {
+  struct rows *rows = &p->fired;
+  const uint32_t n = rows->batch.n;
+  const bool chooses = p->worker.reducer.chooses && open->number != STORE_NONE;
+  const uint32_t each = chooses ? CHOOSE_NOTES + 1 : 1;
+  const uint32_t note = chooses && n > from ? rows->batch.edge[from].note & CHOOSE_NOTE : 0;
+  uint64_t next = wire_tag(open->number, *nth * each + note, flags);
+  for (uint32_t i = from; i < n; i++, next += wire_tag(0, each, 0))
+    rows->number[i] = next;
+  *nth += n - from;
+  for (uint32_t i = from; i < n && p->team->keeps_nodes; i++)
+    rows->parent[i] = node;
+  if (p->team->finds_cycles && open->number != STORE_NONE)
+    tag_accepting(p, open, from);
+}
+
+/* With a tree the order calls states by their nodes, and errors and parents by their numbers.
+ */
+static void fire_next(struct partition *p) {
+  struct worker *w = &p->worker;
+  struct open open;
+  w->order->next(w->frontier, &open);
+  const bool is_root = open.number == STORE_NONE, begins = open_begins(&open);
+  const uint64_t own = open.number, node = p->team->keeps_nodes ? own : STORE_NONE;
+  const uint64_t left_out = w->figures.choice.left_out;
+  const uint32_t from = p->fired.batch.n;
+  unsigned flags = 0;
+  open.into = &p->fired;
+  open.number = is_root ? STORE_NONE : p->at.taken;
+  const bool more = (!is_root || p->me == 0) && step_fire(w, &open);
+  if (begins)
+    p->at.nth = 0;
+  if (begins && !is_root && p->team->at.window > 0)
+    flags = waiting_add(p, &open, node, w->figures.choice.left_out - left_out);
+  tag(p, &open, from, node, flags, &p->at.nth);
+  if (node != STORE_NONE)
+    tdtree_count(&tdtree_at(tree_nodes(&p->search), tdtree_node(node))->degree,
+                 p->fired.batch.n - from);
+  open.number = own;
+  if (!w->order->push(w->frontier, &open, 0, !more))
+    search_limit(&p->search, SEARCH_MEMORY);
+  p->at.is_partial = more;
+  p->at.taken += !more && !is_root;
+}
+
+/* A state whose reduction was not confirmed. The events that were chosen are sent again. */
+static void fire_rest(struct partition *p, const struct open *open, uint64_t node) {
+  struct worker *w = &p->worker;
+  const uint32_t from = p->fired.batch.n;
+  const bool more = worker_fire(w, open, &p->at.rest, NULL);
+  if (worker_faults(&p->fired.batch, from) != TS_FINE)
+    worker_note_faults(w, open, from);
+  worker_hash(w, open, from);
+  tag(p, open, from, node, 0, &p->at.rest_nth);
+  w->clock.work += p->fired.batch.n - from + 1;
+  if (!more)
+    waiting_done(p);
+}
+
+static bool goes_on(const struct partition *p) {
+  return !p->search.stop && !search_is_decided(&p->search);
+}
+
+/* The number of the first state that is not to be expanded in this round. */
+static uint64_t round_end(const struct partition *p) {
+  const struct team *t = p->team;
+  const uint64_t n = t->transport.n, visits = t->orders.expands ? t->orders.visits : 0;
+  const uint64_t share = visits / n + ((p->me + t->at.figures.rounds) % n < visits % n);
+  return share < p->at.level_end - p->at.taken ? p->at.taken + share : p->at.level_end;
+}
+
+/* Fills `fired`. False: there was nothing to fire. */
+static bool fire_batch(struct partition *p, uint64_t end) {
+  const uint32_t enough = rows_enough(p->search.shape);
+  const uint64_t window = p->team->at.window, work = p->worker.clock.work;
+  struct open open;
+  uint64_t node;
+  while (window > 0 && p->fired.batch.n < enough && goes_on(p) && waiting_next(p, &open, &node))
+    fire_rest(p, &open, node);
+  if (window > 0 && end > p->at.oldest + window)
+    end = p->at.oldest + window;
+  if (p->worker.clock.ending != SEARCH_NO_LIMIT) /* the checkpoint should come soon */
+    end = 0;
+  const uint64_t soon = p->at.taken + enough; /* for states without successors */
+  end = soon < end ? soon : end;
+  while (p->fired.batch.n < enough &&
+         (p->at.taken < end || (p->at.is_partial && p->team->orders.expands)) && goes_on(p))
+    fire_next(p);
+  return p->worker.clock.work != work;
+}
+
+static void begin_level(struct partition *p) {
+  p->at.level_end = p->worker.found;
+  if (!p->worker.order->turn(p->worker.frontier))
+    search_limit(&p->search, SEARCH_MEMORY);
+}
+
+/* One partition judges the strategies of the reduction for all. */
+static void follow_judge(struct partition *p) {
+  struct worth *worth = &p->worker.reducer.worth;
+  for (uint32_t g = 0; g < SEARCH_GRADES && worth->follows; g++)
+    if ((p->team->sum.stopped >> g & 1) && !worth->grade[g].stopped) {
+      worth->grade[g].stopped = true;
+      worth_look(worth);
+    }
+}
+
+void round_expand(struct partition *p) {
+  struct worker *w = &p->worker;
+  const uint64_t taken = p->at.taken;
+  if (p->team->orders.turns && !p->search.stop)
+    begin_level(p);
+  follow_judge(p);
+  for (const uint64_t end = round_end(p); wire_send(p);) {
+    waiting_note_sent(p);
+    if (!fire_batch(p, end))
+      break;
+    if (w->clock.work >= w->clock.next) {
+      worker_check_limits(w);
+      tree_look(w);
+    }
+  }
+  waiting_end_round(p);
+  wire_end(p, p->at.taken);
+  p->status->load += p->at.taken - taken;
+}
+
+void round_search(struct partition *p) {
+  round_store(p);
+  round_expand(p);
+}
+
+void round_finish_level(struct partition *p) {
+  struct worker *w = &p->worker;
+  const uint64_t errors = w->figures.errors;
+  struct open open;
+  for (; p->at.taken < p->at.level_end && !p->search.stop && w->figures.errors == errors;
+       p->at.taken++) {
+    w->order->next(w->frontier, &open);
+    const uint64_t own = open.number;
+    open.into = &p->fired;
+    open.number = p->at.taken;
+    step_check_deadlock(w, &open);
+    open.number = own;
+    if (!w->order->push(w->frontier, &open, 0, true))
+      search_limit(&p->search, SEARCH_MEMORY);
+    if (++w->clock.work >= w->clock.next)
+      worker_check_limits(w);
+  }
+}

@@ -1,0 +1,203 @@
+/* team.c - has all partitions do a job, and adds up what they report.
+ *
+ * Limits, progress, pauses and checkpoints belong to the whole, whose worker runs the same code
+ * for them as in a sequential search. What a process finds there goes into the status of its
+ * first partition, and takes effect only when all ranks have seen it.
+ */
+#include "search/parallel/team.h"
+#include "search/tree/tree.h"
+
+#include "base/clock.h"
+#include "base/guard.h"
+
+#include <string.h>
+
+static const double FIGURES_SECONDS = 0.1;
+
+static uint8_t store_index(const struct store_kind *kind) {
+  uint8_t i = 0;
+  while (store_kinds[i] != NULL && store_kinds[i] != kind)
+    i++;
+  return i;
+}
+
+static void describe(struct partition *p) {
+  const struct worker *w = &p->worker;
+  struct status *s = p->status;
+  s->found = w->found;
+  s->stored = w->figures.stored;
+  s->visited = w->figures.visited;
+  s->events = w->figures.events;
+  s->work = w->clock.work;
+  s->level_end = p->at.level_end;
+  s->left = p->at.level_end - p->at.taken;
+  s->busy = p->at.is_partial + p->at.n_waiting + p->fired.batch.n;
+  s->rows = p->at.rows;
+  s->error = p->result.error.kind == SEARCH_NO_ERROR ? 0 : 1 + p->search.found.length;
+  s->limit = (uint8_t)p->result.limit;
+  s->ending = (uint8_t)w->clock.ending;
+  s->flags = (p->search.stop ? STATUS_STOP : 0) | (p->at.is_partial ? STATUS_PARTIAL : 0) |
+             (p->has_news ? STATUS_NEWS : 0);
+  s->n_moves = (uint8_t)p->result.n_moves;
+  s->store = s->n_moves == 0 ? 0 : store_index(p->search.store_kind);
+  for (uint32_t g = 0; g < SEARCH_GRADES; g++)
+    s->stopped |= (uint8_t)(w->reducer.worth.grade[g].stopped << g);
+  if (p->team->keeps_nodes) {
+    s->nodes = tree_nodes(&p->search)->n;
+    s->unrefs = p->n_unrefs + p->at.unrefs;
+    s->flags |= caching_is_tight(p) ? STATUS_TIGHT : 0;
+  }
+}
+
+struct task {
+  struct team *team;
+  team_job *job;
+};
+
+static void run_task(void *context, uint32_t i) {
+  const struct task *task = context;
+  struct partition *p = task->team->partition[i];
+  const struct guard_stop outer =
+      guard_stop_by((struct guard_stop){worker_asks_to_stop, &p->worker});
+  memset(p->status, 0, offsetof(struct status, apart));
+  if (task->job != NULL)
+    task->job(p);
+  describe(p);
+  guard_stop_by(outer);
+}
+
+static inline uint64_t larger(uint64_t a, uint64_t b) {
+  return a > b ? a : b;
+}
+
+static void add(struct status *sum, const struct status *s) {
+  sum->found += s->found;
+  sum->stored += s->stored;
+  sum->visited += s->visited;
+  sum->events += s->events;
+  sum->work += s->work;
+  sum->level_end += s->level_end;
+  sum->left += s->left;
+  sum->busy += s->busy;
+  sum->rows += s->rows;
+  sum->crossed += s->crossed;
+  sum->bytes += s->bytes;
+  sum->load += s->load;
+  sum->nodes += s->nodes;
+  sum->unrefs += s->unrefs;
+  sum->count += s->count;
+  if (s->error != 0 && (sum->error == 0 || s->error < sum->error))
+    sum->error = s->error;
+  sum->ending = sum->ending != SEARCH_NO_LIMIT ? sum->ending : s->ending;
+  sum->flags |= s->flags;
+  sum->stopped |= s->stopped;
+  if (s->n_moves > sum->n_moves) {
+    sum->n_moves = s->n_moves;
+    sum->store = s->store;
+  }
+}
+
+/* The whole has migrated when its first partition has. */
+static void note_figures(struct team *t, uint64_t critical) {
+  const struct status *sum = &t->sum;
+  struct search_figures *f = &t->worker.figures;
+  struct search_result *result = t->whole.result;
+  t->at.figures.crossed += sum->crossed;
+  t->at.figures.bytes += sum->bytes;
+  t->at.figures.work += sum->load;
+  t->at.figures.critical += critical;
+  f->stored = sum->stored;
+  f->visited = sum->visited;
+  f->events = sum->events;
+  f->open = sum->found - sum->level_end + sum->left;
+  f->depth = t->at.levels - (t->at.levels > 0);
+  t->at.peak_stored = larger(t->at.peak_stored, sum->stored);
+  t->at.peak_open = larger(t->at.peak_open, f->open);
+  t->at.peak_nodes = larger(t->at.peak_nodes, sum->nodes);
+  t->worker.clock.work = sum->work / t->transport.n;
+  while (result->n_moves < sum->n_moves)
+    result->move[result->n_moves++] = (struct search_move){store_kinds[sum->store], sum->stored,
+                                                           clock_now() - t->whole.began};
+}
+
+static void tally(struct team *t) {
+  const struct transport *transport = &t->transport;
+  struct status *own = &t->status[transport->first];
+  uint64_t critical = 0;
+  own->limit = own->limit != SEARCH_NO_LIMIT ? own->limit : (uint8_t)t->whole.result->limit;
+  own->flags |= t->whole.stop ? STATUS_STOP : 0;
+  for (uint32_t i = 0; i < transport->n && transport->ranks != NULL; i++)
+    if (i != transport->first)
+      t->status[i] = (struct status){0};
+  transport_merge(transport, t->status, transport->n * sizeof *t->status);
+  t->sum = (struct status){0};
+  for (uint32_t i = 0; i < transport->n; i++) {
+    add(&t->sum, &t->status[i]);
+    critical = larger(critical, t->status[i].load);
+    if (t->status[i].limit != SEARCH_NO_LIMIT)
+      search_limit(&t->whole, (enum search_limit)t->status[i].limit);
+  }
+  t->stop = t->whole.stop = (t->sum.flags & STATUS_STOP) != 0;
+  note_figures(t, critical);
+}
+
+void team_each(struct team *t, team_job *job, uint64_t work) {
+  pool_run(t->transport.pool, run_task, &(struct task){t, job}, work);
+  tally(t);
+}
+
+/* The partitions do not see the compiler's memory in their shares. Any of them may double. */
+static void await_memory(struct team *t) {
+  const struct budget *budget = t->whole.budget;
+  search_await_memory(&t->whole, budget_used(budget, BUDGET_STORE) + budget_limit(budget) / 16);
+}
+
+static void attend(struct team *t) {
+  struct worker *w = &t->worker;
+  struct status *own = &t->status[t->transport.first];
+  const bool is_time = w->clock.work >= w->clock.next || t->at.figures.rounds % 64 == 0;
+  if (is_time) {
+    worker_check_limits(w);
+    await_memory(t);
+  }
+  if (is_time || w->clock.work >= w->clock.due)
+    worker_pause(w);
+  if (t->whole.options->progress != NULL && w->clock.checked >= t->next_figures)
+    own->flags |= STATUS_FIGURES;
+  own->flags |= worker_checkpoint_is_due(w) ? STATUS_SAVE : 0;
+  own->ending = own->ending != SEARCH_NO_LIMIT ? own->ending : (uint8_t)w->clock.ending;
+}
+
+void team_save_if_due(struct team *t) {
+  const struct status *sum = &t->sum;
+  const bool is_decided = sum->error != 0 && !t->whole.options->keep_going;
+  if ((!(sum->flags & STATUS_SAVE) && sum->ending == SEARCH_NO_LIMIT) || t->stop ||
+      is_decided || (sum->flags & STATUS_PARTIAL))
+    return;
+  t->worker.clock.ending = (enum search_limit)sum->ending;
+  worker_write_checkpoint(&t->worker);
+  t->stop = t->whole.stop = !transport_all(&t->transport, !t->whole.stop);
+  if (t->stop)
+    search_limit(&t->whole, SEARCH_INTERRUPTED);
+}
+
+void team_round(struct team *t, team_job *job, uint64_t work) {
+  pool_run(t->transport.pool, run_task, &(struct task){t, job}, work);
+  t->at.figures.rounds++;
+  attend(t);
+  tally(t);
+  if (t->sum.flags & STATUS_NEWS)
+    figures_merge_summaries(t);
+  if (t->sum.flags & STATUS_FIGURES) {
+    figures_gather(t);
+    t->next_figures = clock_now() + FIGURES_SECONDS;
+  }
+}
+
+bool team_agree(struct team *t, bool fine) {
+  if (transport_all(&t->transport, fine))
+    return true;
+  search_limit(&t->whole, SEARCH_MEMORY);
+  t->stop = true;
+  return false;
+}

@@ -1,0 +1,113 @@
+/* trace.c - the way to a state of a parallel search.
+ *
+ * The parents are followed backwards from partition to partition, which gives for each step the
+ * number of the successor that was taken. Rank 0 then fires these from the initial state.
+ */
+#include "search/parallel/team.h"
+
+#include <string.h>
+
+/* Collective. */
+static struct lineage_step step_to(const struct team *t, uint32_t partition, uint64_t number) {
+  const struct partition *p = team_partition(t, partition);
+  struct lineage_step step = {0};
+  if (p != NULL)
+    step = lineage_get(&p->lineage, number);
+  transport_merge(&t->transport, &step, sizeof step);
+  return step;
+}
+
+bool trace_stem(struct team *t, uint32_t partition, uint64_t number, uint64_t more,
+                struct route *path) {
+  const struct lineage_step end = {number, partition, 0};
+  *path = (struct route){0};
+  for (struct lineage_step at = end; at.parent != STORE_NONE; path->n++)
+    at = step_to(t, at.partition, at.parent);
+  path->room = path->n + more;
+  if (path->room < TS_NONE)
+    path->event = budget_alloc(t->whole.budget, BUDGET_OTHER, path->room * sizeof *path->event);
+  if (!transport_all(&t->transport, path->event != NULL))
+    return false;
+  struct lineage_step at = end;
+  for (uint64_t i = path->n; i-- > 0;) {
+    at = step_to(t, at.partition, at.parent);
+    path->event[i] = (struct ts_event){TS_NONE, at.nth};
+  }
+  return true;
+}
+
+bool trace_follow(struct team *t, struct route *path) {
+  struct worker *w = &t->partition[0]->worker;
+  uint32_t length = 0;
+  const uint8_t *row = worker_walk_initial(w, path->event[0].choice, &length);
+  for (uint64_t i = 1; i < path->n; i++)
+    if (!worker_follow(w, row, &length, TS_NONE, path->event[i].choice, &path->event[i])) {
+      t->whole.result->internal_error =
+          "the counterexample that was found does not replay: this is a "
+          "fault of the model's code or of the search";
+      return false;
+    }
+  return true;
+}
+
+void trace_close(struct team *t, struct route *path) {
+  budget_free(t->whole.budget, BUDGET_OTHER, path->event, path->room * sizeof *path->event);
+  path->event = NULL;
+}
+
+/* The path becomes the trail of the result. */
+static void hand_over(struct team *t, struct route *path) {
+  struct search_result *result = t->whole.result;
+  result->error.trail = (struct search_trail){.initial = path->event[0].choice,
+                                              .n_events = (uint32_t)path->n - 1,
+                                              .event = path->event};
+  result->trail_bytes = path->room * sizeof *path->event;
+  memmove(path->event, path->event + 1, (path->n - 1) * sizeof *path->event);
+  path->event = NULL;
+}
+
+struct finding {
+  struct search_found at;
+  uint32_t kind, index, in_last_event, partition;
+};
+
+/* Collective. */
+static struct finding nearest_error(const struct team *t) {
+  struct finding f = {0};
+  uint32_t i = 0;
+  while (t->status[i].error != t->sum.error)
+    i++;
+  const struct partition *p = team_partition(t, i);
+  if (p != NULL)
+    f = (struct finding){p->search.found, p->result.error.kind, p->result.error.index,
+                         p->result.error.in_last_event, i};
+  transport_merge(&t->transport, &f, sizeof f);
+  return f;
+}
+
+/* A deadlock or a faulty event is noted by the partition that fires the state. A state that
+ * violates a property is noted on arrival, with its sender and nth in place of an event. */
+void trace_error(struct team *t) {
+  const struct finding f = nearest_error(t);
+  const bool has_arrived =
+      !f.in_last_event && (f.at.number == STORE_NONE || f.at.event.action != TS_NONE);
+  struct route path;
+  t->whole.result->error = (struct search_error){.kind = (enum search_error_kind)f.kind,
+                                                 .index = f.index,
+                                                 .in_last_event = f.in_last_event,
+                                                 .trail.initial = TS_NONE};
+  if (!t->whole.options->parents)
+    return;
+  if (trace_stem(t, has_arrived ? f.at.event.action : f.partition, f.at.number, 1, &path) &&
+      t->transport.first == 0) {
+    path.event[path.n] = f.at.event;
+    path.n += has_arrived;
+    if (trace_follow(t, &path)) {
+      path.n += f.in_last_event;
+      hand_over(t, &path);
+    }
+  } else if (path.event == NULL) {
+    search_limit(&t->whole, SEARCH_MEMORY);
+  }
+  trace_close(t, &path);
+}

@@ -1,0 +1,241 @@
+/* wire.c - rows and notes in the boxes between partitions.
+ *
+ * A box holds the sender's newest state number, the number of notes, the notes, and then rows.
+ * A note is a word: a value and an enum wire_note. A row is its raw hash, its tag, the sender's
+ * node if a tree is kept, and the state. Between ranks, and where rows are long, the state is
+ * packed; otherwise it is copied as it is, after its length if lengths vary.
+ */
+#include "search/parallel/team.h"
+
+#include <string.h>
+
+#define WIRE_INLINE static inline __attribute__((always_inline))
+
+/* Constants for the compiler in the two hot loops. */
+struct form {
+  bool is_packed, is_fixed, has_node;
+};
+
+static inline uint64_t load(const uint8_t *at) {
+  uint64_t word;
+  memcpy(&word, at, sizeof word);
+  return word;
+}
+
+static inline uint8_t *put(uint8_t *at, uint64_t word, size_t bytes) {
+  memcpy(at, &word, sizeof word);
+  return at + bytes;
+}
+
+/* May read and write 8 bytes more. */
+static inline void copy(uint8_t *to, const uint8_t *from, size_t bytes) {
+  for (size_t i = 0; i < bytes; i += 16) {
+    memcpy(to + i, from + i, 16);
+    __asm__ volatile(""); /* keeps the compiler from calling memcpy for a few words */
+  }
+}
+
+size_t wire_row_bytes(const struct team *t) {
+  const size_t stride = ts_stride(t->whole.shape);
+  return 32 + stride + (t->is_packed ? stride / 64 + 16 : 0);
+}
+
+/* Stores use the finished hash, so the owner comes from another mix of the raw one. */
+static inline uint32_t owner_by(uint64_t key, uint32_t n) {
+  key = (key ^ key >> 29) * UINT64_C(0x9E3779B97F4A7C15);
+  return (uint32_t)((key >> 32) * n >> 32);
+}
+
+uint32_t wire_owner(const struct team *t, const uint8_t *row, uint64_t raw) {
+  if (t->mask == NULL)
+    return owner_by(raw, t->transport.n);
+  const uint32_t words = ts_stride(t->whole.shape) / 8;
+  uint64_t key = 0;
+  for (uint32_t i = 0; i < words; i++)
+    if (t->mask[i] != 0)
+      key = hash_finish(key + 1 + (load(row + 8 * (size_t)i) & t->mask[i]));
+  return owner_by(key, t->transport.n);
+}
+
+/* ---- sending ------------------------------------------------------------------------- */
+
+void wire_begin(struct partition *p) {
+  const struct transport *transport = &p->team->transport;
+  const size_t last = transport->room - wire_row_bytes(p->team);
+  p->at.rows = p->at.unrefs = 0;
+  for (uint32_t i = 0; i < transport->n; i++) {
+    uint8_t *data = transport_outbox(transport, p->me, i)->data;
+    p->out[i] = (struct outbox){data + WIRE_HEAD, data + last, UINT64_MAX};
+  }
+}
+
+/* A row takes at least twice the room of a note, so answers always fit. */
+bool wire_note(struct partition *p, uint32_t to, enum wire_note kind, uint64_t value) {
+  struct outbox *out = &p->out[to];
+  const uint64_t note = value * WIRE_NOTES + kind;
+  if (kind == WIRE_UNREF && out->at + sizeof note > out->last)
+    return false;
+  if (note != out->note || kind >= WIRE_KEEPS)
+    out->at = put(out->at, note, sizeof note);
+  out->note = note;
+  return true;
+}
+
+void wire_end_notes(struct partition *p) {
+  for (uint32_t i = 0; i < p->team->transport.n; i++) {
+    uint8_t *data = transport_outbox(&p->team->transport, p->me, i)->data;
+    const uint64_t n = (uint64_t)(p->out[i].at - data - WIRE_HEAD) / 8;
+    memcpy(data + 8, &n, sizeof n);
+  }
+}
+
+WIRE_INLINE bool send_as(struct partition *p, struct form form) {
+  const struct team *t = p->team;
+  const struct rows *rows = &p->fired;
+  const uint32_t n = rows->batch.n, parts = t->transport.n, me = p->me;
+  const size_t stride = rows->batch.stride;
+  uint32_t i = p->at.sent, crossed = 0;
+  for (const uint8_t *row = rows_at(rows, i); i < n; i++, row += stride) {
+    const uint64_t raw = rows->raw[i];
+    const uint32_t to = form.has_node ? wire_owner(t, row, raw) : owner_by(raw, parts);
+    const uint32_t length = rows->batch.edge[i].length;
+    struct outbox *out = &p->out[to];
+    if (out->at > out->last)
+      break;
+    uint8_t *at = put(put(out->at, raw, 8), rows->number[i], 8);
+    if (form.has_node)
+      at = put(at, rows->parent[i], 4);
+    if (form.is_packed) {
+      at += pack_row(p->pack, row, length, at);
+    } else {
+      const size_t bytes = form.is_fixed ? stride : (length + 7u) & ~7u;
+      at = form.is_fixed ? at : put(at, length, 4);
+      copy(at, row, bytes);
+      at += bytes;
+    }
+    out->at = at;
+    crossed += to != me;
+  }
+  p->at.rows += i - p->at.sent;
+  p->status->crossed += crossed;
+  p->at.sent = i < n ? i : 0;
+  p->fired.batch.n = i < n ? n : 0;
+  return i == n;
+}
+
+static struct form form_of(const struct team *t) {
+  return (struct form){t->is_packed, t->whole.shape->fixed_length, t->keeps_nodes};
+}
+
+bool wire_send(struct partition *p) {
+  const struct form form = form_of(p->team);
+  if (form.is_packed || form.has_node)
+    return send_as(p, form);
+  return form.is_fixed ? send_as(p, (struct form){.is_fixed = true})
+                       : send_as(p, (struct form){.is_fixed = false});
+}
+
+void wire_end(struct partition *p, uint64_t newest) {
+  for (uint32_t i = 0; i < p->team->transport.n; i++) {
+    struct box *box = transport_outbox(&p->team->transport, p->me, i);
+    memcpy(box->data, &newest, sizeof newest);
+    box->used = (uint64_t)(p->out[i].at - box->data);
+    if (box->used == WIRE_HEAD)
+      box->used = 0;
+    p->status->bytes += i == p->me ? 0 : box->used;
+  }
+  p->status->load += p->at.rows;
+}
+
+/* ---- receiving ----------------------------------------------------------------------- */
+
+struct inbox {
+  const uint8_t *at, *end;
+  uint64_t newest;
+  uint32_t from;
+};
+
+/* Appends rows to `arrived` until it is full. It has a row to spare, for copy(). */
+WIRE_INLINE void receive_as(struct partition *p, struct inbox *in, struct form form) {
+  struct rows *rows = &p->arrived;
+  const size_t stride = rows->batch.stride;
+  const uint32_t most = rows->batch.capacity - 1, fixed = p->search.shape->max_bytes;
+  const uint8_t *at = in->at, *const end = in->end;
+  const uint64_t newest = in->newest;
+  uint32_t i = rows->batch.n;
+  for (uint8_t *row = rows_at(rows, i); i < most && at < end; i++, row += stride) {
+    const uint64_t raw = load(at), tag = load(at + 8);
+    uint32_t length = fixed;
+    at += 16;
+    if (form.has_node) {
+      rows->number[i] = (uint32_t)load(at);
+      rows->parent[i] = in->from == p->me ? rows->number[i] : STORE_NONE;
+      at += 4;
+    }
+    if (form.is_packed) {
+      length = pack_unrow(p->pack, at, row);
+      at += pack_size(p->pack, at);
+    } else if (form.is_fixed) {
+      copy(row, at, stride);
+      at += stride;
+    } else {
+      length = (uint32_t)load(at);
+      const size_t bytes = (length + 7u) & ~7u;
+      copy(row, at + 4, bytes);
+      memset(row + bytes, 0, stride - bytes);
+      at += 4 + bytes;
+    }
+    rows->raw[i] = raw;
+    rows->hash[i] = hash_finish(raw);
+    rows->pred[i] = newest - (uint32_t)(newest - tag);
+    rows->batch.edge[i] =
+        (struct ts_edge){.event = {in->from, (uint32_t)(tag >> 34)},
+                         .length = length,
+                         .note = tag >> 32 & 3,
+                         .source = form.has_node ? (uint32_t)rows->number[i] : 0};
+  }
+  rows->batch.n = i;
+  in->at = at;
+}
+
+static void receive_rows(struct partition *p, struct inbox *in) {
+  const struct form form = form_of(p->team);
+  const uint32_t from = p->arrived.batch.n;
+  if (form.is_packed || form.has_node)
+    receive_as(p, in, form);
+  else if (form.is_fixed)
+    receive_as(p, in, (struct form){.is_fixed = true});
+  else
+    receive_as(p, in, (struct form){.is_fixed = false});
+  p->search.store_kind->prefetch(p->worker.store, p->arrived.hash + from,
+                                 p->arrived.batch.n - from);
+  p->status->load += p->arrived.batch.n - from;
+}
+
+static void hand_over(struct partition *p, void (*take)(struct partition *)) {
+  if (p->arrived.batch.n > 0 && !p->search.stop)
+    take(p);
+  p->arrived.batch.n = 0;
+}
+
+/* Its own box comes first, so that the others have time to arrive. */
+void wire_receive(struct partition *p,
+                  void (*noted)(struct partition *, enum wire_note, uint64_t),
+                  void (*take)(struct partition *)) {
+  const struct transport *transport = &p->team->transport;
+  for (uint32_t k = 0; k < transport->n && !p->search.stop; k++) {
+    const uint32_t from = (p->me + k) % transport->n;
+    const struct box *box = transport_inbox(transport, from, p->me);
+    if (box->used == 0)
+      continue;
+    struct inbox in = {box->data + WIRE_HEAD, box->data + box->used, load(box->data), from};
+    for (uint64_t n = load(box->data + 8); n > 0; n--, in.at += 8)
+      noted(p, (enum wire_note)(load(in.at) % WIRE_NOTES), load(in.at) / WIRE_NOTES);
+    while (in.at < in.end && !p->search.stop) {
+      receive_rows(p, &in);
+      if (p->arrived.batch.n + 1 == p->arrived.batch.capacity)
+        hand_over(p, take);
+    }
+  }
+  hand_over(p, take);
+}

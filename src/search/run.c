@@ -1,0 +1,47 @@
+/* run.c - one search, sequential or parallel, from its options to its result. */
+#include "search/core.h"
+#include "search/forget/first.h"
+#include "search/parallel/parallel.h"
+#include "search/rules_traits.h"
+
+#include "base/guard.h"
+#include "ts/memory.h"
+#include "ts/unmatched.h"
+
+static void run(const struct ts *ts, const struct search_options *options,
+                struct budget *budget, struct search_result *result) {
+  struct search s;
+  struct worker w;
+  search_begin(&s, &w, ts, options, budget, result);
+  const struct guard_stop outer = guard_stop_by((struct guard_stop){worker_asks_to_stop, &w});
+  struct sink *resume = options->checkpoint.resume;
+  if (search_open_parts(&s) && (resume == NULL || sink_commit(resume))) {
+    ts_memory_request(ts, TS_MEMORY_RESET);
+    if (ts->remembers != NULL)
+      unmatched_begin(ts->remembers, w.order != NULL && rules_is_path(w.order));
+    w.engine->run(&w);
+  } else {
+    search_give_up(&s);
+  }
+  guard_stop_by(outer); /* what follows calls only what came to an end before */
+  search_conclude(&s);
+  search_close_parts(&s);
+}
+
+/* The search, and another one before it where it needs that. */
+void search_run_once(const struct ts *ts, const struct search_options *options,
+                     struct budget *budget, struct search_result *result) {
+  struct first first;
+  struct search_result counted;
+  if (!first_is_needed(options)) {
+    (options->parallel.partitions > 0 ? parallel_run : run)(ts, options, budget, result);
+    return;
+  }
+  if (first_begin(&first, options, budget)) {
+    run(ts, &first.options, budget, &counted);
+    first_done(&first, &counted);
+    search_result_free(&counted);
+  }
+  run(ts, &first.second, budget, result);
+  first_end(&first);
+}
