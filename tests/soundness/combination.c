@@ -1,6 +1,8 @@
 /* combination.c - one way to search: an order, a store, and what may be forgotten. */
 #include "combination.h"
 
+#include "seeds.h"
+
 #include "base/bits.h"
 #include "search/frontier/frontier.h"
 #include "search/reduce/reduce.h"
@@ -192,6 +194,17 @@ uint32_t combination_keep(struct combination *list, uint32_t n, const char *part
   return kept;
 }
 
+uint32_t combination_part(struct combination *list, uint32_t n, uint32_t most) {
+  uint32_t kept = 0;
+  for (uint32_t i = 0; i < n; i++) {
+    list[i].options.parallel.partitions = most;
+    list[i].options.forget.strategy = &list[i].strategy;
+    if (search_refusal(&list[i].options) == NULL)
+      list[kept++] = list[i];
+  }
+  return kept;
+}
+
 /* Some of the slots, some of them falling. */
 static void some_measure(struct measure *measure, const struct ts *ts, uint64_t *random) {
   *measure = (struct measure){.ts = ts};
@@ -236,6 +249,9 @@ struct search_options combination_options(struct combination *one, const struct 
   struct search_options options = one->options;
   options.store.kind = one->options.store.moves ? one->kind : &one->store;
   options.store.move_after = options.store.moves ? 1 + bits_next_random(&random) % n_states : 0;
+  options.parallel = seeds_partitions(options.parallel.partitions, seed);
+  if (options.parallel.partitions > 0 && options.forget.kind != NULL && bits_next_random(&random) % 2 == 0)
+    options.forget.remote = SEARCH_PIN;
   /* So few states need no more, and they take each other's places. */
   options.store.rebuild.cached = 1 + (uint32_t)(seed % 64);
   options.forget.strategy = options.forget.kind == NULL ? NULL : &one->strategy;

@@ -36,6 +36,9 @@ struct combination *combination_all(uint32_t *n);
  * this part; how many are left. */
 uint32_t combination_keep(struct combination *list, uint32_t n, const char *part);
 
+/* Leaves only those that can run in parallel, which then do, with 1 to `most` partitions. */
+uint32_t combination_part(struct combination *list, uint32_t n, uint32_t most);
+
 /* The options of a combination, for one search at a time. What a combination leaves open
  * (measures, the size of a cache) is taken from the seed. */
 struct search_options combination_options(struct combination *, const struct ts *,

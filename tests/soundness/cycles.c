@@ -416,6 +416,7 @@ static bool search_all(struct run *run, const struct ts *ts, bool want, uint64_t
                                          .store.kind = store_kinds[s],
                                          .store.size = store_kinds[s]->sized ? 1 << 16 : 0,
                                          .seed = seed,
+                                         .parallel = seeds_parallel(seed),
                                          .parents = true};
         if (!(engines[e]->needs & ENGINE_CYCLES) || search_refusal(&options) != NULL ||
             ((engines[e]->needs & ENGINE_ONE_MARK) && ts->shape->n_marks > 1))

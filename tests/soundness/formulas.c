@@ -1,7 +1,7 @@
 /* formulas.c - partial order reduction and formulas, on tiny random systems, against the search
  * without it.
  *
- *   formulas [-n SYSTEMS] [-s SECONDS] [-f FIRST-SEED]
+ *   formulas [-n SYSTEMS] [-s SECONDS] [-f FIRST-SEED] [-p PARTITIONS]
  *
  * Atoms say that a part of the system has a value. Formulas have no next-time operator. Each
  * engine that the rules allow, with every store that they allow, must say the same as without
@@ -118,9 +118,14 @@ static bool compare(struct run *run, const struct ts *ts, struct search_options 
   const char *why;
   uint64_t random = seed;
   o->reduce.kind = NULL;
-  const bool want = is_violated(run, ts, o, &plain, &why);
+  struct search_options sequential = *o;
+  sequential.parallel.partitions = 0;
+  const bool want = is_violated(run, ts, &sequential, &plain, &why);
   if (why != NULL)
     return complain(why, seed, o);
+  if (o->parallel.partitions > 0 && (o->store.kind->has & STORE_EXACT) &&
+      (is_violated(run, ts, o, &reduced, &why) != want || why != NULL))
+    return complain("the parallel search differs", seed, o);
   run->violated += want;
   run->holds += !want;
   o->reduce.kind = por();
@@ -152,6 +157,7 @@ static bool compare_all(struct run *run, const struct ts *ts, const struct claim
                                    .store.kind = store_kinds[s],
                                    .store.size = store_kinds[s]->sized ? 1 << 16 : 0,
                                    .seed = seed,
+                                   .parallel = seeds_parallel(seed),
                                    .parents = true,
                                    .reduce.kind = por()};
         const bool cycles = (engines[e]->needs & ENGINE_CYCLES) != 0;

@@ -6,6 +6,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+static uint32_t most_partitions;
+
+struct search_parallel_options seeds_parallel(uint64_t seed) {
+  return seeds_partitions(most_partitions, seed);
+}
+
 struct seeds seeds_try(int argc, char **argv, bool (*try)(void *context, uint64_t seed),
                        void *context) {
   uint64_t systems = UINT64_MAX, first = 1;
@@ -17,6 +23,8 @@ struct seeds seeds_try(int argc, char **argv, bool (*try)(void *context, uint64_
       seconds = strtod(argv[i + 1], NULL);
     else if (strcmp(argv[i], "-f") == 0)
       first = strtoull(argv[i + 1], NULL, 10);
+    else if (strcmp(argv[i], "-p") == 0)
+      most_partitions = (uint32_t)strtoul(argv[i + 1], NULL, 10);
   }
   struct seeds s = {0, 0};
   for (; s.tried < systems && clock_now() - began < seconds && s.failed < 10; s.tried++)

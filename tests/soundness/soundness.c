@@ -1,13 +1,13 @@
 /* soundness.c - every way to search, on tiny random systems, against the truth.
  *
- *   soundness [-n SYSTEMS] [-s SECONDS] [-f FIRST-SEED] [-c WAY] [-w WAYS] [-r] [-l] [-v]
+ *   soundness [-n SYSTEMS] [-s SECONDS] [-f FIRST-SEED] [-c WAY] [-w WAYS] [-p PARTITIONS] [-r] [-l] [-v]
  *
  * System number k of a run has the seed FIRST-SEED + k. Of all ways to search that are
  * allowed, each system is searched by WAYS (0: all) that follow each other in a list
  * shuffled by the seed, so that all have their turn equally often. A failure is
  * printed with the command that repeats it, then the system is made smaller as long as
  * it fails, each trial in a process of its own, for failed assertions and endless
- * loops fail there, too. -r: each search is saved and resumed as well. -l lists the ways, whose
+ * loops fail there, too. -r: each search is saved and resumed as well. -p: searches are parallel, with up to that many partitions. -l lists the ways, whose
  * marks combination.h explains; -c leaves only those whose names have this part. Exit status 1
  * if anything failed.
  */
@@ -41,6 +41,7 @@ static struct {
   uint64_t seed;
   const char *name;
   bool resumes;
+  uint32_t partitions;
 } trying;
 
 static void make(struct system *s, uint64_t seed) {
@@ -51,7 +52,7 @@ static void make(struct system *s, uint64_t seed) {
 }
 
 static void say_command(uint64_t seed, const char *name) {
-  printf("repeat: soundness %s-n 1 -f %" PRIu64 " -c '%s'\n", trying.resumes ? "-r " : "", seed,
+  printf("repeat: soundness %s-p %u -n 1 -f %" PRIu64 " -c '%s'\n", trying.resumes ? "-r " : "", trying.partitions, seed,
          name);
 }
 
@@ -148,13 +149,13 @@ static void shuffle(struct run *run) {
 
 static int usage(void) {
   fprintf(stderr, "usage: soundness [-n SYSTEMS] [-s SECONDS] [-f FIRST-SEED] [-c WAY] "
-                  "[-w WAYS] [-r] [-l] [-v]\n");
+                  "[-w WAYS] [-p PARTITIONS] [-r] [-l] [-v]\n");
   return 2;
 }
 
 static bool read_options(struct run *run, int argc, char **argv, bool *list) {
   int option;
-  while ((option = getopt(argc, argv, "n:s:f:c:w:rlv")) != -1)
+  while ((option = getopt(argc, argv, "n:s:f:c:w:p:rlv")) != -1)
     switch (option) {
     case 'n':
       run->systems = strtoull(optarg, NULL, 10);
@@ -170,6 +171,9 @@ static bool read_options(struct run *run, int argc, char **argv, bool *list) {
       break;
     case 'w':
       run->ways = (uint32_t)strtoul(optarg, NULL, 10);
+      break;
+    case 'p':
+      trying.partitions = (uint32_t)strtoul(optarg, NULL, 10);
       break;
     case 'r':
       trying.resumes = true;
@@ -196,6 +200,8 @@ int main(int argc, char **argv) {
     return 2;
   run.judge.resumes = trying.resumes;
   run.list = combination_all(&run.n_list);
+  if (trying.partitions > 0)
+    run.n_list = combination_part(run.list, run.n_list, trying.partitions);
   if (run.only != NULL)
     run.n_list = combination_keep(run.list, run.n_list, run.only);
   if (run.n_list == 0) {
