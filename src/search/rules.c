@@ -62,7 +62,21 @@ static bool forgets_in_lossy(const struct rules_case *c) {
 
 static bool forgets_in_fixed(const struct rules_case *c) {
   return c->search->forget.kind != NULL && !forgets_in_lossy(c) &&
-         !rules_can_forget(c->search->store.kind);
+         !rules_can_cache(c->search->store.kind);
+}
+
+static bool forgets_in_rebuilding(const struct rules_case *c) {
+  return c->search->forget.kind != NULL && (c->search->store.kind->has & STORE_REBUILDS);
+}
+
+static bool forgets_ancestors(const struct rules_case *c) {
+  return forgets_in_rebuilding(c) &&
+         (!rules_drops(c->search->forget.kind) || rules_by_progress(c->search->forget.kind));
+}
+
+static bool forgets_in_variant(const struct rules_case *c) {
+  return forgets_in_rebuilding(c) && (c->search->store.rebuild.variants &
+                                      (STORE_SHORTENS | STORE_ACTIONS | STORE_BACKWARD));
 }
 
 static bool sweeps_without_progress(const struct rules_case *c) {
@@ -297,6 +311,16 @@ const struct rule rules[] = {
      "--forget {forget} needs a store that can delete states, and --store {store} cannot",
      "use --store {stores that forget}, or leave out --forget",
      "--forget cache --store collapse", "--forget cache --store full", false},
+    {"forgetting, ancestors", forgets_ancestors,
+     "--store {store} reconstructs states from their ancestors, which --forget {forget} "
+     "deletes",
+     "use --forget cache, or --store {stores that forget}",
+     "--forget in-degree --store comback", "--forget cache --store comback", false},
+    {"forgetting, variants", forgets_in_variant,
+     "with --forget, --store {store} fires the events of the search tree, which shorten, "
+     "actions and backward do not apply to",
+     "leave these words out", "--forget cache --store comback:shorten",
+     "--forget cache --store comback", false},
     {"forgetting, progress", sweeps_without_progress,
      "--forget {forget} needs a progress measure",
      "add --progress 'EXPR, EXPR' or --progress auto:LEVEL", "--forget sweep-line",

@@ -11,6 +11,11 @@ static inline bool rules_can_forget(const struct store_kind *store) {
          (store->has & STORE_GETS);
 }
 
+/* With state caching, also a store whose states the tree can rebuild. */
+static inline bool rules_can_cache(const struct store_kind *store) {
+  return rules_can_forget(store) || (store->has & STORE_REBUILDS);
+}
+
 static inline bool rules_by_progress(const struct forget_kind *forget) {
   return (forget->traits & FORGET_CLASSES) != 0;
 }

@@ -40,6 +40,7 @@ static bool open_store(struct search *s) {
   if (options->forget.kind != NULL) {
     s->store_bits = options->forget.kind->bits(s->shape, options);
     config.recycles = true;
+    s->store_kind = tree_store_kind(s->store_kind);
   }
   return search_open_store(s->worker, s->store_kind, &config, &s->store, &s->worker->store);
 }

@@ -37,7 +37,8 @@ enum store_has {
   STORE_SAVES = 512,        /* can be written to a file and read again */
   STORE_REBUILDS = 1024,    /* finds most states again by firing the events that led to them */
   STORE_PATCHES = 2048,     /* is faster for long rows that have parents */
-  STORE_LISTS = 4096        /* lists its refs; states with close refs are alike */
+  STORE_LISTS = 4096,       /* lists its refs; states with close refs are alike */
+  STORE_IN_TREE = 8192      /* makes the nodes of the search's tree: search/tree/rebuilt.h */
 };
 
 /* What a store does that rebuilds states; see comback.c. */

@@ -222,6 +222,7 @@ static uint64_t some_size(uint64_t most, uint64_t *random) {
 }
 
 enum { SAMPLES = 512 }; /* states that a store looks at beforehand */
+enum { FEW = 200 };     /* states, of which paths are short enough without anchors */
 
 struct search_options combination_options(struct combination *one, const struct ts *ts,
                                           uint32_t n_states, uint64_t seed) {
@@ -266,6 +267,12 @@ struct search_options combination_options(struct combination *one, const struct 
       options.forget.parameter =
           options.forget.kind->least + (uint32_t)(bits_next_random(&random) % 4);
       options.store.hash_bits = one->narrow ? 6 : 0; /* the first search misses states */
+    }
+    if (one->kind->has &
+        STORE_REBUILDS) { /* the tree has its own, which open_narrow() misses */
+      options.store.hash_bits = one->narrow ? 8 : 0;
+      options.store.rebuild.anchors =
+          seed % 5 == 0 ? STORE_NO_ANCHORS : (uint32_t)(seed / 5 % 9);
     }
     options.limit.visits = 300 * (uint64_t)n_states;
     if (bits_next_random(&random) % 2 == 0) /* the tree is made later, where that can be */

@@ -16,6 +16,8 @@
  */
 #include "search/forget/cache.h"
 
+#include "search/tree/rebuilt.h"
+
 struct forget {
   struct cache cache;
 };
@@ -23,7 +25,7 @@ struct forget {
 /* Numbers are small where there is memory for few states: each takes LEAST_STATE at least. */
 static uint32_t ref_bytes(const struct forget_config *config) {
   enum { LEAST_STATE = 8 };
-  if (!(config->store_kind->has & STORE_IDS))
+  if (!(config->store_kind->has & (STORE_IDS | STORE_IN_TREE)))
     return 8;
   return budget_limit(config->budget) / LEAST_STATE < UINT32_MAX ? 4 : 5;
 }
@@ -48,11 +50,23 @@ static uint32_t count_of(const struct cache *c, uint64_t ref) {
 
 /* What a state would have to generate again: itself, and what its children told it. A share
  * that is not large is told to its parent. */
-static uint32_t share_of(const struct cache *c, const struct tdtree_node *at) {
-  uint32_t own = at->ref != STORE_NONE, share = at->load + own;
+static uint32_t share_of(const struct cache *c, const struct tdtree_node *at, bool kept) {
+  uint32_t share = at->load + (uint32_t)kept;
   if (share < c->config.strategy->share && at->pred != TDTREE_NONE)
     tdtree_count(&tdtree_at(c->config.tree, at->pred)->load, share);
   return share;
+}
+
+/* Where states are rebuilt, one that leaves the tree needs room: that of a candidate if there
+ * is no other. If that does not help either, it is forgotten at once. */
+static bool add_whole(struct cache *c, uint32_t node, uint32_t rank) {
+  struct tdtree *tree = c->config.tree;
+  uint64_t ref = rebuilt_keep(tree, node);
+  if (ref == STORE_NONE && cache_drop(c, 1) > 0)
+    ref = rebuilt_keep(tree, node);
+  if (ref == STORE_NONE)
+    return cache_forget(c, tdtree_ref(tree, node));
+  return candidates_add(c->candidates, rank, ref) || cache_forget(c, ref);
 }
 
 bool cache_take_over(struct cache *c, uint32_t node) {
@@ -60,17 +74,20 @@ bool cache_take_over(struct cache *c, uint32_t node) {
   const struct tdtree_node *at = tdtree_at(config->tree, node);
   if (at->flags & TDTREE_PERSISTENT)
     return true;
-  uint32_t share = config->strategy->share > 0 ? share_of(c, at) : 0;
-  if (at->ref == STORE_NONE)
+  const uint64_t ref = tdtree_ref(config->tree, node);
+  uint32_t share = config->strategy->share > 0 ? share_of(c, at, ref != STORE_NONE) : 0;
+  if (ref == STORE_NONE)
     return true;
   if (config->strategy->from_closing)
-    config->store_kind->set_bits(config->work, at->ref, 0);
+    config->store_kind->set_bits(config->work, ref, 0);
   struct strategy_facts facts = {.depth = at->depth,
                                  .out_degree = at->degree,
                                  .entry = at->entry,
-                                 .count = count_of(c, at->ref),
+                                 .count = count_of(c, ref),
                                  .share = share};
-  return candidates_add(c->candidates, strategy_rank(config->strategy, &facts), at->ref);
+  const uint32_t rank = strategy_rank(config->strategy, &facts);
+  return config->tree->rebuilds ? add_whole(c, node, rank)
+                                : candidates_add(c->candidates, rank, ref);
 }
 
 void cache_count(struct cache *c, uint64_t ref) {

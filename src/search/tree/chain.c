@@ -11,7 +11,7 @@
 static bool release(struct tdtree *nodes, uint32_t node) {
   for (; node != TDTREE_NONE; node = tdtree_at(nodes, node)->pred) {
     const struct tdtree_node *at = tdtree_at(nodes, node);
-    if (!(at->flags & TDTREE_SINGLE) || at->ref == STORE_NONE)
+    if (!(at->flags & TDTREE_SINGLE) || tdtree_ref(nodes, node) == STORE_NONE)
       return true;
     if (at->flags & TDTREE_PERSISTENT)
       continue;

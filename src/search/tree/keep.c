@@ -7,6 +7,7 @@
 #include "search/tree/inside.h"
 
 #include "search/tree/distinct.h"
+#include "search/tree/rebuilt.h"
 #include "search/tree/unfired.h"
 
 /* One of that many parts of the budget: what a store takes, it never gives back. */
@@ -27,8 +28,10 @@ static bool add_node(struct tree *tree, struct rows *rows, uint32_t i, uint32_t 
   const struct ts_edge *edge = &rows->batch.edge[i];
   bool root = rows->pred[i] == STORE_NONE, later = false;
   uint32_t pred = root ? TDTREE_NONE : tdtree_node(rows->pred[i]);
-  uint32_t node =
-      tdtree_add(&tree->nodes, pred, edge->event, rows->ref[i], rows_at(rows, i), edge->length);
+  uint32_t node = tree->nodes.rebuilds
+                      ? tdtree_node(rows->ref[i] / 2) /* the store made it */
+                      : tdtree_add(&tree->nodes, pred, edge->event, rows->ref[i],
+                                   rows_at(rows, i), edge->length);
   if (node == TDTREE_NONE)
     return false;
   rows->number[i] = node;
@@ -140,18 +143,20 @@ bool tree_begin(struct tree *tree) {
   if (!tdtree_open(&tree->nodes, s->shape, s->store_kind, w->store, s->budget))
     return false;
   tree->has_nodes = true;
+  if (tree->nodes.rebuilds)
+    rebuilt_attach(&tree->nodes);
   return (tree->forget_kind == NULL || tree_begin_forgetting(tree)) && tree_listen(tree);
 }
 
 /* A part of the budget is kept back for the tree and the open states, or half of what is
- * left where the tree is grafted. */
+ * left where the tree is grafted. A store that rebuilds states leaves it free by itself. */
 static void claim_reserve(struct tree *tree) {
   struct budget *budget = tree->worker->search->budget;
   uint64_t part = budget_limit(budget) / RESERVE;
   const uint64_t left = budget_limit(budget) - budget_used_all(budget);
   if (tree->grafted && part > left / 2)
     part = left / 2;
-  if (tree->forget != NULL && budget_claim(budget, BUDGET_OTHER, part))
+  if (tree->forget != NULL && !tree->nodes.rebuilds && budget_claim(budget, BUDGET_OTHER, part))
     tree->reserve = part;
 }
 
@@ -212,6 +217,12 @@ static uint64_t drop(struct tree *tree, uint64_t n) {
   return kind->traits & FORGET_DROPS ? kind->drop(tree->forget, n) : 0;
 }
 
+/* Where states are rebuilt, a node cannot take the place of an evicted state. So the tree gets
+ * more memory only if all whole states go; they come back as far as it leaves room. */
+static bool evict_all(struct tree *tree) {
+  return drop(tree, UINT64_MAX) > 0 && rebuilt_release(&tree->nodes);
+}
+
 void tree_shrink(struct tree *tree) {
   uint64_t stored = tree->worker->figures.stored, most = tree->most_stored;
   if (stored > most && drop(tree, stored - most) < stored - most)
@@ -219,6 +230,8 @@ void tree_shrink(struct tree *tree) {
 }
 
 uint64_t tree_room_left(struct tree *tree) {
+  if (tree->nodes.rebuilds && rebuilt_is_short(&tree->nodes))
+    evict_all(tree); /* in time, for orders cannot ask for room */
   uint64_t stored = tree->worker->figures.stored;
   if (tree->grafts && !tree->has_nodes)
     return UINT64_MAX; /* the tree will be made before that matters */
@@ -232,6 +245,8 @@ bool tree_make_room(struct search *s) {
   uint64_t stored = s->worker->figures.stored, part = stored / 32 + 1;
   if (tree == NULL || tree->forget == NULL)
     return false;
+  if (tree->nodes.rebuilds)
+    return evict_all(tree);
   if (tree_forgets_once(s->worker))
     return_reserve(tree); /* listing what may go takes memory */
   if (drop(tree, part) == 0)

@@ -36,10 +36,12 @@ bool tdtree_open(struct tdtree *tree, const struct ts_shape *shape,
                  struct budget *budget) {
   *tree = (struct tdtree){.first = TDTREE_NONE,
                           .enough = ENOUGH,
+                          .rebuilds = (kind->has & STORE_IN_TREE) != 0,
                           .store_kind = kind,
                           .work = work,
                           .budget = budget};
-  uint32_t bytes = sizeof(struct tdtree_node);
+  uint32_t bytes =
+      tree->rebuilds ? offsetof(struct tdtree_node, ref) : sizeof(struct tdtree_node);
   if (!(kind->has & STORE_GETS) || !(kind->has & (STORE_IDS | STORE_HANDLES))) {
     tree->pack = pack_open(shape, budget);
     if (tree->pack == NULL)
@@ -127,11 +129,17 @@ static bool next_group(struct tdtree *tree) {
   return true;
 }
 
-static uint32_t take_node(struct tdtree *tree) {
+uint32_t tdtree_next(struct tdtree *tree) {
   if ((tree->group == NULL || tree->group->n_free == 0) && !next_group(tree))
     return TDTREE_NONE;
+  return tree->hand + (uint32_t)__builtin_ctzll(tree->group->free);
+}
+
+static uint32_t take_node(struct tdtree *tree) {
+  uint32_t node = tdtree_next(tree);
+  if (node == TDTREE_NONE)
+    return node;
   struct tdtree_group *group = tree->group;
-  uint32_t node = tree->hand + (uint32_t)__builtin_ctzll(group->free);
   group->free &= group->free - 1;
   group->n_free--;
   __builtin_prefetch(tdtree_at(tree, node) + 4, 1); /* likely one of the next */
@@ -144,7 +152,10 @@ uint32_t tdtree_add(struct tdtree *tree, uint32_t pred, struct ts_event event, u
   if (node == TDTREE_NONE)
     return node;
   struct tdtree_node *at = tdtree_at(tree, node);
-  *at = (struct tdtree_node){.pred = pred, .refs = 1, .event = event, .ref = ref};
+  const struct tdtree_node fresh = {.pred = pred, .refs = 1, .event = event};
+  memcpy(at, &fresh, offsetof(struct tdtree_node, ref));
+  if (!tree->rebuilds)
+    at->ref = ref;
   if (pred != TDTREE_NONE) {
     struct tdtree_node *from = tdtree_at(tree, pred);
     from->refs++;
@@ -163,9 +174,8 @@ uint32_t tdtree_state(const struct tdtree *tree, uint32_t node, uint8_t *row) {
   const struct tdtree_node *at = tdtree_at(tree, node);
   if (tree->pack != NULL)
     return pack_unrow(tree->pack, (const uint8_t *)(at + 1), row);
-  if (at->ref == STORE_NONE)
-    return 0;
-  return tree->store_kind->get(tree->work, at->ref, row);
+  const uint64_t ref = tdtree_ref(tree, node);
+  return ref == STORE_NONE ? 0 : tree->store_kind->get(tree->work, ref, row);
 }
 
 static void give_back(struct tdtree *tree, uint32_t node) {
@@ -198,7 +208,7 @@ static bool leave(struct tdtree *tree, uint32_t *node, uint32_t n) {
       uint32_t pred = at->pred;
       if (tree->hooks.leaves != NULL)
         fine = tree->hooks.leaves(tree->hooks.context, node[i]) && fine;
-      tree->pinned -= at->ref != STORE_NONE;
+      tree->pinned -= tdtree_ref(tree, node[i]) != STORE_NONE;
       tree->n--;
       give_back(tree, node[i]);
       if (pred != TDTREE_NONE && unref(tree, pred))
@@ -232,9 +242,12 @@ bool tdtree_shut(struct tdtree *tree, const uint32_t *node, uint64_t n) {
 
 uint64_t tdtree_unpin(struct tdtree *tree, uint32_t node) {
   struct tdtree_node *at = tdtree_at(tree, node);
-  uint64_t ref = at->ref;
+  uint64_t ref = tdtree_ref(tree, node);
   tree->pinned -= ref != STORE_NONE;
-  at->ref = STORE_NONE;
+  if (tree->rebuilds)
+    at->flags |= TDTREE_UNPINNED;
+  else
+    at->ref = STORE_NONE;
   return ref;
 }
 

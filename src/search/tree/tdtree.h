@@ -31,7 +31,8 @@ enum tdtree_flags {
   TDTREE_LISTED = 8,     /* free for who forgets states */
   TDTREE_DROPPED = 16,   /* open, and its state is gone: it will be reached again */
   TDTREE_GRAFTED = 32,   /* no initial state: event.choice is its number among the parents */
-  TDTREE_OF_FEW = 64     /* as OPEN_OF_FEW of the edge that led here */
+  TDTREE_OF_FEW = 64,    /* as OPEN_OF_FEW of the edge that led here */
+  TDTREE_UNPINNED = 128  /* in a node without `ref`: as if that were STORE_NONE */
 };
 
 struct tdtree_node {
@@ -43,7 +44,9 @@ struct tdtree_node {
   uint8_t entry;         /* how late it became open, in the steps of whoever counts */
   uint8_t degree;        /* successors, 255 at most */
   uint8_t load;          /* for who forgets states: here what children that left told it */
-  uint64_t ref; /* what the store calls it; STORE_NONE: the state is not kept for the tree */
+  /* What the store calls it; STORE_NONE: the state is not kept for the tree. Where states are
+   * rebuilt, nodes end before this member: see tdtree_ref(). */
+  uint64_t ref;
 };
 
 /* Adds to one of these counters, which stops at 255. */
@@ -81,6 +84,7 @@ struct tdtree {
   struct tdtree_group *group;
   uint32_t enough;  /* nodes free in a group make it worth giving out again */
   bool in_turn;     /* the first given back is the next given out */
+  bool rebuilds;    /* the store has STORE_IN_TREE */
   uint64_t n, peak; /* nodes in the tree */
   uint64_t pinned;  /* of them those whose state is kept for the tree */
   const struct store_kind *store_kind;
@@ -101,6 +105,14 @@ static inline struct tdtree_node *tdtree_at(const struct tdtree *tree, uint32_t 
                                         (size_t)(node % TDTREE_GROUP) * tree->nodes.item);
 }
 
+/* What the store calls the state of a node; STORE_NONE: it is not kept for the tree. */
+static inline uint64_t tdtree_ref(const struct tdtree *tree, uint32_t node) {
+  const struct tdtree_node *at = tdtree_at(tree, node);
+  if (!tree->rebuilds)
+    return at->ref;
+  return at->flags & TDTREE_UNPINNED ? STORE_NONE : 2 * (uint64_t)node;
+}
+
 /* For orders: whether the numbers of states are nodes, or else the order of discovery. */
 static inline bool tdtree_is_kept(const struct tdtree *tree) {
   return tree != NULL;
@@ -116,6 +128,10 @@ static inline uint32_t tdtree_node(uint64_t number) {
 static inline uint32_t tdtree_node_if(const struct tdtree *tree, uint64_t number) {
   return tree == NULL ? TDTREE_NONE : tdtree_node(number);
 }
+
+/* The node that the next tdtree_add() gives, which cannot fail then. TDTREE_NONE if memory ran
+ * out. */
+uint32_t tdtree_next(struct tdtree *);
 
 /* A new open state, stored under `ref`, reached from `pred` (TDTREE_NONE: initial) by
  * `event`. TDTREE_NONE if memory ran out. */

@@ -5,8 +5,9 @@
  * each, and what has left it may be forgotten. Whether there is one, and since when, is asked
  * in this folder only: every function here does what is right without one, too.
  *
- * keep.c makes and keeps it, late.c makes it in mid-search, chain.c spares chains in it. Where
- * only states are forgotten that are not reached again it is not needed: once.c.
+ * keep.c makes and keeps it, late.c makes it in mid-search, chain.c spares chains in it, and
+ * rebuilt.c stores states as its nodes. Where only states are forgotten that are not reached
+ * again it is not needed: once.c.
  */
 #ifndef CAIRN_SEARCH_TREE_TREE_H
 #define CAIRN_SEARCH_TREE_TREE_H
@@ -32,6 +33,9 @@ struct tree {
   struct unfired *unfired;       /* events that were counted and are left out; or NULL */
   int32_t (*tick)(void *worker); /* for whoever forgets, if it fires events */
 };
+
+/* The store of a search that forgets, in place of the kind that was asked for. */
+const struct store_kind *tree_store_kind(const struct store_kind *);
 
 /* Decides whether there is to be one, and opens it. False if the budget is exhausted. */
 bool tree_open(struct worker *, int32_t (*tick)(void *worker));
@@ -66,7 +70,7 @@ static inline uint64_t tree_name(const struct search *s, const struct open *open
   const struct tdtree *nodes = tree_nodes(s);
   if (nodes == NULL || open->number == STORE_NONE)
     return open->name;
-  return tdtree_at(nodes, tdtree_node(open->number))->ref;
+  return tdtree_ref(nodes, tdtree_node(open->number));
 }
 
 /* Whether this open state has left memory, and will be reached again: it is not expanded. */

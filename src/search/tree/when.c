@@ -4,6 +4,8 @@
  */
 #include "search/tree/inside.h"
 
+#include "search/tree/rebuilt.h"
+
 /* What is forgotten once is forgotten otherwise where memory is short, and that needs a tree:
  * from the beginning, or made then. */
 static bool may_run_short(const struct worker *w) {
@@ -23,6 +25,10 @@ static bool needs_nodes(const struct worker *w) {
 
 static bool is_needed(const struct worker *w) {
   return w->search->options->forget.kind != NULL || needs_nodes(w);
+}
+
+const struct store_kind *tree_store_kind(const struct store_kind *kind) {
+  return kind->has & STORE_REBUILDS ? &rebuilt_store : kind;
 }
 
 bool tree_open(struct worker *w, int32_t (*tick)(void *worker)) {

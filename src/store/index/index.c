@@ -105,29 +105,36 @@ bool index_insert(struct index *index, uint64_t hash, uint64_t id) {
   return true;
 }
 
-bool index_remove(struct index *index, uint64_t hash, uint64_t id) {
+bool index_rename(struct index *index, uint64_t hash, uint64_t id, uint64_t to) {
   uint64_t top = index_top(hash), home = index_home(index, top);
   uint64_t slot = place_slot(index, top, id);
-  if ((id + 1) >> index->id_bits)
+  if (((id + 1) | (to + 1)) >> index->id_bits)
     return false;
   for (uint64_t p = home; p < home + INDEX_REACH; p++) {
     for (uint32_t i = 0; i < INDEX_SLOTS; i++) {
-      if (index->bucket[p][i] == slot) {
-        index->entries--;
-        place_close_hole(index, p, &index->bucket[p][i]);
-        place_settle_strays(index);
+      if (index->bucket[p][i] != slot)
+        continue;
+      if (to != INDEX_NONE) {
+        index->bucket[p][i] = place_slot(index, top, to);
         return true;
       }
+      index->entries--;
+      place_close_hole(index, p, &index->bucket[p][i]);
+      place_settle_strays(index);
+      return true;
     }
     if (!place_is_full(index->bucket[p]))
       return false;
   }
   for (uint64_t i = 0; i < index->n_strays; i++) {
-    if (index->stray[i].top == top && index->stray[i].id == id) {
+    if (index->stray[i].top != top || index->stray[i].id != id)
+      continue;
+    index->stray[i].id = to;
+    if (to == INDEX_NONE) {
       index->stray[i] = index->stray[--index->n_strays];
       index->entries--;
-      return true;
     }
+    return true;
   }
   return false;
 }

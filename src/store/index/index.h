@@ -38,8 +38,15 @@ uint64_t index_bytes_for(const struct index *, uint64_t entries);
  * memory ran out; permanently, if it ran out so badly that an entry was lost. */
 bool index_insert(struct index *, uint64_t hash, uint64_t id);
 
+/* Gives an entry another id, or takes it out if that is INDEX_NONE. False, and nothing changed,
+ * if there is none with this hash and id, or the new id is too large for a table of this size.
+ */
+bool index_rename(struct index *, uint64_t hash, uint64_t id, uint64_t to);
+
 /* Takes an entry out; false if there is none with this hash and id. */
-bool index_remove(struct index *, uint64_t hash, uint64_t id);
+static inline bool index_remove(struct index *index, uint64_t hash, uint64_t id) {
+  return index_rename(index, hash, id, INDEX_NONE);
+}
 
 /* See room/save.h. */
 void index_save(const struct index *, struct sink *);

@@ -1,0 +1,28 @@
+/* rebuilt.h - ComBack under state caching: the tree of open states is the backedge table.
+ *
+ * The ref of a state in the tree is tdtree_ref() of its node, which put() makes. A state that
+ * leaves the tree gets another ref from rebuilt_keep(). See rebuilt.c.
+ */
+#ifndef CAIRN_SEARCH_TREE_REBUILT_H
+#define CAIRN_SEARCH_TREE_REBUILT_H
+
+#include "search/tree/tdtree.h"
+
+/* Takes the place of a store with STORE_REBUILDS in a search that forgets. */
+extern const struct store_kind rebuilt_store;
+
+/* Gives the store its tree, before any state is put or loaded. */
+void rebuilt_attach(struct tdtree *);
+
+/* Keeps the state of a node whole from now on, and returns its new ref. STORE_NONE, and nothing
+ * has changed, if there is no room. */
+uint64_t rebuilt_keep(struct tdtree *, uint32_t node);
+
+/* Whether the tree and the order have used most of the memory that the whole states left. */
+bool rebuilt_is_short(const struct tdtree *);
+
+/* Returns the memory of the whole states to the budget, once all of them are removed. False if
+ * the budget is exhausted. */
+bool rebuilt_release(struct tdtree *);
+
+#endif
