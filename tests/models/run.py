@@ -207,7 +207,8 @@ def all_ways(cairn):
                   ("forgetting method", (forget or "none").split()[0].split(":")[0])}
         values |= {("reduction", r) for r in (reduce or "none").split()[0].split(",")}
         moves = "--move-after" not in store or (order in ("bfs", "dfs") and not forget)
-        if moves and not any((a, b) in refused for a in values for b in values):
+        shortens_tree = "shorten" in store and forget  # refused, though ComBack and caching go together
+        if moves and not shortens_tree and not any((a, b) in refused for a in values for b in values):
             yield order, store, reduce, forget
 
 

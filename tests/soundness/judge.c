@@ -357,3 +357,12 @@ const char *judge_counts(const struct judge *j, bool of_all) {
     return "too few searches forgot states and expanded them again";
   return NULL;
 }
+
+const char *judge_caching(const struct judge *j, uint32_t percent) {
+  const struct judge_count *c = &j->count;
+  if (!at_most(c->tree, c->forgetting, percent) || !at_most(c->visits, c->forgetting, 1))
+    return "too many searches gave up";
+  if (at_most(c->forgot, c->forgetting, 30) || at_most(c->revisited, c->forgetting, 15))
+    return "too few searches forgot states and expanded them again";
+  return NULL;
+}

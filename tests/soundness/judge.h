@@ -39,4 +39,8 @@ bool judge_search(struct judge *, struct table *, struct combination *, uint64_t
  * (`of_all`). Of a few searches nothing can be said. */
 const char *judge_counts(const struct judge *, bool of_all);
 
+/* The same of ways that all cache: at most `percent` gave up for the tree, and 1 % for visits.
+ */
+const char *judge_caching(const struct judge *, uint32_t percent);
+
 #endif
