@@ -54,6 +54,7 @@ WAYS = [
     (RISING, "--order bfs --forget cache,size=115000 --store full"),
     (ROUND, "--order dfs --forget cache:random,size=162000 --store tree"),
     (RISING, "--order bfs --forget cache:in-degree,size=115000 --reduce chain --store full"),
+    (RISING, "--order bfs --forget cache:in-degree,size=115000 --reduce chain --store comback"),
     (RISING, "--order bfs --forget sweep-line --progress %s --store full" % SUM.replace(" ", "")),
     (ROUND, "--order bfs --forget in-degree --store full"),
     (NET, "--order dfs --forget pseudo-root --store tree"),

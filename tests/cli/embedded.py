@@ -142,7 +142,8 @@ def check_unmatched_memory_belongs_to_the_first_visit(t):
     for order, events in ("dfs", 441), ("bfs", 461):
         how = ["m.pml", "--allow-c", "--order", order]
         ways = [["--store", s] for s in ("full", "tree", "collapse", "automaton", "comback", "compact")]
-        for way in [*ways, ["--forget", "cache"], *(["--compiler", c] for c in COMPILERS)] + ([["--forget", "in-degree"]] if order == "bfs" else []):
+        for way in [*ways, ["--forget", "cache"], ["--forget", "cache", "--store", "comback:cache=0"],
+                    *(["--compiler", c] for c in COMPILERS)] + ([["--forget", "in-degree"]] if order == "bfs" else []):
             answer = t.check(*how, *way, status=3 if "compact" in way else 0)
             assert (answer["states"]["visited"], answer["events"]) == (232, events), (way, answer["states"], answer["events"])
     t.error("check", "m.pml", "--allow-c", "--checkpoint", "x.save", says='models with "UnMatched" memory')

@@ -102,6 +102,20 @@ def check_pseudo_root_caches_breadth_first_when_memory_is_short(t):
     assert got["visited"] == 20001 * 101 > got["peak_stored"], got
 
 
+def check_comback_gives_the_memory_of_its_cache_to_the_tree(t):
+    """A grid fills the cache. The binary tree after it then fits only if its states are nodes and the cache makes way."""
+    if t.is_sanitized():
+        return  # the program itself takes more than this budget there
+    t.file("m.dve", """int x, y; byte n, bit[19], ballast[100]; process P { state s; init s; trans
+        s -> s { guard x < 999; effect x = x + 1; }, s -> s { guard y < 499; effect y = y + 1; },
+        s -> s { guard x + y == 1498 && n < 18; effect ballast[n] = ballast[n] + 200, n = n + 1; },
+        s -> s { guard x + y == 1498 && n < 18; effect bit[n] = bit[n] + 200, n = n + 1; }; } system async;""")
+    words = ["--forget", "cache:age", "--memory", "36M", "--compiler", "tcc", "--no-deadlock", "m.dve"]
+    t.check("--store", "full", *words, status=3)
+    got = t.check("--store", "comback", *words)["states"]
+    assert got["visited"] >= 1000 * 500 + 2 ** 19 - 2 and got["peak_tree"] >= 2 ** 19 - 2 and got["forgotten"] > 500000, got
+
+
 def check_a_want_of_memory_comes_with_advice(t):
     """Whatever the store in use: what each exact store would take for the states found, and what else there is to try."""
     if t.is_sanitized():

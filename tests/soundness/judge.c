@@ -255,6 +255,8 @@ static bool run(struct judge *j, struct table *t, const struct search_options *o
   struct search_result result;
   table_watch(t);
   t->watch.most = (options->forget.kind == NULL ? 50 : 400) * (1 + t->n_states + t->n_edges);
+  t->watch.refires =
+      options->forget.kind != NULL && (options->store.kind->has & STORE_REBUILDS);
   search_run(&t->ts, options, j->budget, &result);
   j->searches++;
   j->expanded += result.figures.visited;

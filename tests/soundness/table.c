@@ -289,13 +289,15 @@ static uint64_t changed_parts(const struct table *t, uint32_t from, uint32_t to)
   return changed;
 }
 
-/* Notes that state i is expanded; false: too often. */
-static bool watched(struct table *t, uint32_t i, const struct ts_event *cursor) {
+/* Notes that state i is expanded, or that `one` event of it is fired; false: too often. */
+static bool watched(struct table *t, uint32_t i, const struct ts_event *cursor, bool one) {
   struct table_watch *watch = &t->watch;
   if (i >= TABLE_STATES) {
     watch->impossible = "successors of a state that is not reachable were asked for";
     return false;
   }
+  if (one && watch->refires)
+    return true;
   bool begins = cursor->action == 0 && cursor->choice == 0;
   if (begins && watch->expanded[i] != watch->round) {
     watch->expanded[i] = watch->round;
@@ -324,7 +326,7 @@ static int32_t table_successors(const struct ts *ts, const uint8_t *state, uint3
                                 struct ts_batch *out) {
   struct table *t = table_of(ts);
   uint32_t i = table_state(t, state, length);
-  if (!watched(t, i, cursor))
+  if (!watched(t, i, cursor, out->capacity == 1))
     return 0;
   for (uint32_t e = 0; e < t->state[i].n_edges; e++) {
     const struct table_edge *edge = &t->edge[t->state[i].first_edge + e];
@@ -461,6 +463,7 @@ void table_watch(struct table *t) {
   t->watch.n_expanded = 0;
   t->watch.calls = t->watch.events = 0;
   t->watch.most = UINT64_MAX;
+  t->watch.refires = false;
   t->watch.impossible = NULL;
 }
 

@@ -56,9 +56,10 @@ struct table_state {
 struct table_watch {
   uint32_t round; /* expanded[i] == round: state i was, in this run */
   uint32_t expanded[TABLE_STATES];
-  uint32_t n_expanded;    /* different states */
-  uint64_t calls, most;   /* of successors(); beyond `most` no state has any */
-  uint64_t events;        /* rows given out */
+  uint32_t n_expanded;  /* different states */
+  uint64_t calls, most; /* of successors(); beyond `most` no state has any */
+  bool refires;         /* single events are fired to rebuild states, and are not expansions */
+  uint64_t events;      /* rows given out */
   const char *impossible; /* a question that no search may ask, or NULL */
 };
 
