@@ -111,7 +111,7 @@ soundness: all
 	@build/tests/soundness/reductions -n 1000000
 	@build/tests/soundness/soundness -n 1000000
 	@build/tests/soundness/soundness -n 1000000 -w 4 -c por
-	@for way in comback/cache comback~/cache; do build/tests/soundness/soundness -n 50000 -w 4 -g 20 -c $$way || exit 1; done
+	@for way in comback/cache comback~/cache; do build/tests/soundness/soundness -n 50000 -w 4 -c $$way || exit 1; done
 	@build/tests/soundness/formulas -n 1000000 -s 1000000
 	@build/tests/soundness/pressure -n 100000
 	@build/tests/soundness/cycles -n 1000000

@@ -20,7 +20,7 @@
 static void pass_store_kind(const struct store_kind **kind, struct sink *sink) {
   uint32_t n = 0, which = 0;
   for (; store_kinds[n] != NULL; n++)
-    if (store_kinds[n] == store_by_name((*kind)->name))
+    if (!sink_is_read(sink) && store_kinds[n] == store_by_name((*kind)->name))
       which = n;
   sink_pass(sink, &which, sizeof which);
   if (which >= n)

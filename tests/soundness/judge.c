@@ -87,6 +87,10 @@ static bool chooses(const struct search_options *options) {
   return options->reduce.kind != NULL && (options->reduce.kind->traits & REDUCTION_CHOOSES);
 }
 
+static bool rebuilds_tree(const struct search_options *options) {
+  return options->forget.kind != NULL && (options->store.kind->has & STORE_REBUILDS);
+}
+
 /* Whether it may end at a cycle. */
 static bool loses(const struct search_options *options) {
   const struct search_reduce_options *reduce = &options->reduce;
@@ -148,10 +152,10 @@ static bool judge_given_up(struct judge *j, const struct search_options *options
   uint64_t kept = f->peak.tree + f->sweep.persistent, size = options->forget.cache_size;
   j->gave_up = true;
   if (result->limit == SEARCH_MAX_VISITS) {
-    j->count.visits++;
+    j->counting->visits++;
     return f->visited >= options->limit.visits || fail(j, "gave up before the limit on visits");
   }
-  j->count.tree++;
+  j->counting->tree++;
   return kept >= size ||
          fail(j, "gave up with %" PRIu64 " states in the tree and room for %" PRIu64, kept,
               size);
@@ -195,9 +199,9 @@ static bool judge_whole(struct judge *j, const struct table *t,
   if (options->forget.kind != NULL && gives_up(result->limit))
     return judge_given_up(j, options, result);
   bool may_give_up = loses(options) && !options->reduce.forced;
-  j->count.cycle_possible += may_give_up;
+  j->counting->cycle_possible += may_give_up;
   if (result->limit == SEARCH_CYCLE && loses(options) && !t->acyclic) {
-    j->count.cycle += may_give_up;
+    j->counting->cycle += may_give_up;
     return true;
   }
   if (result->limit != SEARCH_NO_LIMIT)
@@ -209,10 +213,10 @@ static bool judge_whole(struct judge *j, const struct table *t,
       !equal(j, "verdict", result->verdict,
              t->shortest == TS_NONE ? SEARCH_VERIFIED : SEARCH_VIOLATED))
     return false;
-  j->count.whole++;
-  j->count.forgetting += options->forget.kind != NULL;
-  j->count.forgot += f->forgetting.states > 0;
-  j->count.revisited += f->visited > t->n_states;
+  j->counting->whole++;
+  j->counting->forgetting += options->forget.kind != NULL;
+  j->counting->forgot += f->forgetting.states > 0;
+  j->counting->revisited += f->visited > t->n_states;
   if (options->forget.kind != NULL)
     return judge_once(j, t, options, f) &&
            equal(j, "stored and forgotten", f->stored + f->forgetting.states,
@@ -227,8 +231,8 @@ static bool judge_whole(struct judge *j, const struct table *t,
             f->peak.stored <= options->forget.cache_size ||
             fail(j, "more states stored than the cache has room for"));
   if (chooses(options)) {
-    j->count.chose++;
-    j->count.fewer += f->stored < t->n_states;
+    j->counting->chose++;
+    j->counting->fewer += f->stored < t->n_states;
     return (f->stored <= t->n_states || fail(j, "more states than there are")) &&
            equal(j, "visited", f->visited, f->stored) &&
            equal(j, "deadlocks", f->deadlocks, t->deadlocks) &&
@@ -255,8 +259,7 @@ static bool run(struct judge *j, struct table *t, const struct search_options *o
   struct search_result result;
   table_watch(t);
   t->watch.most = (options->forget.kind == NULL ? 50 : 400) * (1 + t->n_states + t->n_edges);
-  t->watch.refires =
-      options->forget.kind != NULL && (options->store.kind->has & STORE_REBUILDS);
+  t->watch.refires = rebuilds_tree(options);
   search_run(&t->ts, options, j->budget, &result);
   j->searches++;
   j->expanded += result.figures.visited;
@@ -311,7 +314,7 @@ static bool run_resumed(struct judge *j, struct table *t, const struct combinati
   table_watch(t);
   t->watch.most = UINT64_MAX;
   const char *why = resumed_differs(&t->ts, &options, j->budget, seed, &is_saved);
-  j->count.saved += is_saved;
+  j->counting->saved += is_saved;
   return why == NULL || fail(j, "resumed: %s", why);
 }
 
@@ -320,6 +323,7 @@ bool judge_search(struct judge *j, struct table *t, struct combination *how, uin
   options.deadlock_is_error = t->system->deadlock_is_error;
   options.keep_going = true;
   options.seed = seed;
+  j->counting = rebuilds_tree(&options) ? &j->rebuilt : &j->count;
   if (!run_whole(j, t, &options))
     return false;
   if ((j->resumes || seed % 8 == 1) && !run_resumed(j, t, how, options, seed))
@@ -335,8 +339,7 @@ static bool at_most(uint64_t some, uint64_t all, uint64_t percent) {
   return some * 100 <= all * percent;
 }
 
-const char *judge_counts(const struct judge *j, bool of_all) {
-  const struct judge_count *c = &j->count;
+static void print_counts(const struct judge_count *c) {
   printf("%" PRIu64 " searches chose events, %" PRIu64 " of them met fewer states\n", c->chose,
          c->fewer);
   printf("%" PRIu64 " searches to the end; of %" PRIu64 " that may forget %" PRIu64
@@ -345,6 +348,27 @@ const char *judge_counts(const struct judge *j, bool of_all) {
          " of %" PRIu64 " gave up at a cycle; %" PRIu64 " were saved and resumed\n",
          c->whole, c->forgetting, c->forgot, c->revisited, c->tree, c->visits, c->cycle,
          c->cycle_possible, c->saved);
+}
+
+/* These all have a cache, so fewer forget than among ways of which some always do. */
+static const char *judge_rebuilt(const struct judge_count *c) {
+  if (c->forgetting < 1500)
+    return NULL;
+  printf("ComBack with a cache: ");
+  print_counts(c);
+  if (!at_most(c->tree, c->forgetting, 20) || !at_most(c->visits, c->forgetting, 1))
+    return "too many searches of ComBack with a cache gave up";
+  if (at_most(c->forgot, c->forgetting, 30) || at_most(c->revisited, c->forgetting, 15))
+    return "too few searches of ComBack with a cache forgot states and expanded them again";
+  return NULL;
+}
+
+const char *judge_counts(const struct judge *j, bool of_all) {
+  const struct judge_count *c = &j->count;
+  print_counts(c);
+  const char *why = judge_rebuilt(&j->rebuilt);
+  if (why != NULL)
+    return why;
   if (c->chose > 200 && at_most(c->fewer, c->chose, 15))
     return "too few searches that chose events met fewer states";
   if (!of_all || c->forgetting < 2000 || c->cycle_possible < 200)
@@ -356,15 +380,6 @@ const char *judge_counts(const struct judge *j, bool of_all) {
   if (!at_most(c->cycle, c->cycle_possible, 75)) /* 71 % of the systems have a cycle */
     return "too many searches gave up at a cycle";
   if (at_most(c->forgot, c->forgetting, 65) || at_most(c->revisited, c->forgetting, 30))
-    return "too few searches forgot states and expanded them again";
-  return NULL;
-}
-
-const char *judge_caching(const struct judge *j, uint32_t percent) {
-  const struct judge_count *c = &j->count;
-  if (!at_most(c->tree, c->forgetting, percent) || !at_most(c->visits, c->forgetting, 1))
-    return "too many searches gave up";
-  if (at_most(c->forgot, c->forgetting, 30) || at_most(c->revisited, c->forgetting, 15))
     return "too few searches forgot states and expanded them again";
   return NULL;
 }

@@ -22,7 +22,8 @@ struct judge {
   uint64_t base; /* bytes used while no search runs */
   char why[400]; /* what was wrong */
   uint64_t searches, expanded, events;
-  struct judge_count count;
+  /* Of ComBack with a cache, which has bounds of its own; of all others; of this search. */
+  struct judge_count rebuilt, count, *counting;
   bool gave_up; /* the last search, for its cache was too small */
   bool resumes; /* each search is saved and resumed as well, else one of eight */
 };
@@ -38,9 +39,5 @@ bool judge_search(struct judge *, struct table *, struct combination *, uint64_t
  * or forgets nothing tests nothing. How many may give up is said of all ways together
  * (`of_all`). Of a few searches nothing can be said. */
 const char *judge_counts(const struct judge *, bool of_all);
-
-/* The same of ways that all cache: at most `percent` gave up for the tree, and 1 % for visits.
- */
-const char *judge_caching(const struct judge *, uint32_t percent);
 
 #endif

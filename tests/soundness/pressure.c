@@ -196,12 +196,24 @@ static bool try_way(struct combination *how, uint64_t seed, uint64_t limits[SEAR
 
 /* Prints why searches gave up at first; false: too many for one cause, or for none that is
  * known. Of few searches nothing can be said. */
-static bool counts_are_fine(const uint64_t limits[SEARCH_LIMITS], uint64_t searches) {
-  static const uint32_t percent[SEARCH_LIMITS] = {[SEARCH_NO_LIMIT] = 100,
-                                                  [SEARCH_MEMORY] = 21,
-                                                  [SEARCH_TREE] = 5,
-                                                  [SEARCH_MAX_VISITS] = 2,
-                                                  [SEARCH_CYCLE] = 3};
+static bool counts_are_fine(const uint64_t limits[SEARCH_LIMITS], bool rebuilt) {
+  static const uint32_t usual[SEARCH_LIMITS] = {[SEARCH_NO_LIMIT] = 100,
+                                                [SEARCH_MEMORY] = 21,
+                                                [SEARCH_TREE] = 5,
+                                                [SEARCH_MAX_VISITS] = 2,
+                                                [SEARCH_CYCLE] = 3};
+  /* ComBack with a cache is counted apart: all of these cache, and an eighth has sleep sets. */
+  static const uint32_t of_rebuilt[SEARCH_LIMITS] = {[SEARCH_NO_LIMIT] = 100,
+                                                     [SEARCH_MEMORY] = 25,
+                                                     [SEARCH_TREE] = 6,
+                                                     [SEARCH_MAX_VISITS] = 5,
+                                                     [SEARCH_CYCLE] = 12};
+  const uint32_t *percent = rebuilt ? of_rebuilt : usual;
+  uint64_t searches = 0;
+  for (uint32_t i = 0; i < SEARCH_LIMITS; i++)
+    searches += limits[i];
+  if (rebuilt && searches > 0)
+    puts("ComBack with a cache:");
   bool fine = true;
   for (uint32_t i = 0; i < SEARCH_LIMITS; i++) {
     if (limits[i] > 0)
@@ -216,7 +228,7 @@ static bool counts_are_fine(const uint64_t limits[SEARCH_LIMITS], uint64_t searc
 }
 
 int main(int argc, char **argv) {
-  uint64_t searches = 20000, first = 1, done = 0, limits[SEARCH_LIMITS] = {0};
+  uint64_t searches = 20000, first = 1, done = 0, limits[2][SEARCH_LIMITS] = {{0}};
   double seconds = 0, began = clock_now();
   const char *only = NULL;
   int option;
@@ -247,12 +259,14 @@ int main(int argc, char **argv) {
     how->narrow = false; /* too slow for that many states */
     trying.seed = seed;
     trying.way = how->name;
-    fine = try_way(how, seed, limits);
+    bool rebuilt = how->options.forget.kind != NULL && (how->kind->has & STORE_REBUILDS);
+    fine = try_way(how, seed, limits[rebuilt]);
     done++;
     if (seconds > 0 && clock_now() - began > seconds)
       break;
   }
   printf("%" PRIu64 " searches in %u ways, %.1f s; at first\n", done, n, clock_now() - began);
-  fine = counts_are_fine(limits, done) && fine;
+  fine = counts_are_fine(limits[0], false) && fine;
+  fine = counts_are_fine(limits[1], true) && fine;
   return fine ? 0 : 1;
 }

@@ -1,7 +1,6 @@
 /* soundness.c - every way to search, on tiny random systems, against the truth.
  *
- *   soundness [-n SYSTEMS] [-s SECONDS] [-f FIRST-SEED] [-c WAY] [-w WAYS] [-g PERCENT]
- *             [-r] [-l] [-v]
+ *   soundness [-n SYSTEMS] [-s SECONDS] [-f FIRST-SEED] [-c WAY] [-w WAYS] [-r] [-l] [-v]
  *
  * System number k of a run has the seed FIRST-SEED + k. Of all ways to search that are
  * allowed, each system is searched by WAYS (0: all) that follow each other in a list
@@ -9,8 +8,8 @@
  * printed with the command that repeats it, then the system is made smaller as long as
  * it fails, each trial in a process of its own, for failed assertions and endless
  * loops fail there, too. -r: each search is saved and resumed as well. -l lists the ways, whose
- * marks combination.h explains; -c leaves only those whose names have this part. -g: these
- * all cache, and at most that many may give up at first. Exit status 1 if anything failed.
+ * marks combination.h explains; -c leaves only those whose names have this part. Exit status 1
+ * if anything failed.
  */
 #include "judge.h"
 
@@ -28,7 +27,7 @@ struct run {
   uint64_t systems, first;
   double seconds;
   const char *only;
-  uint32_t ways, ceiling;
+  uint32_t ways;
   bool verbose;
   struct judge judge;
   struct combination *list;
@@ -149,13 +148,13 @@ static void shuffle(struct run *run) {
 
 static int usage(void) {
   fprintf(stderr, "usage: soundness [-n SYSTEMS] [-s SECONDS] [-f FIRST-SEED] [-c WAY] "
-                  "[-w WAYS] [-g PERCENT] [-r] [-l] [-v]\n");
+                  "[-w WAYS] [-r] [-l] [-v]\n");
   return 2;
 }
 
 static bool read_options(struct run *run, int argc, char **argv, bool *list) {
   int option;
-  while ((option = getopt(argc, argv, "n:s:f:c:w:g:rlv")) != -1)
+  while ((option = getopt(argc, argv, "n:s:f:c:w:rlv")) != -1)
     switch (option) {
     case 'n':
       run->systems = strtoull(optarg, NULL, 10);
@@ -171,9 +170,6 @@ static bool read_options(struct run *run, int argc, char **argv, bool *list) {
       break;
     case 'w':
       run->ways = (uint32_t)strtoul(optarg, NULL, 10);
-      break;
-    case 'g':
-      run->ceiling = (uint32_t)strtoul(optarg, NULL, 10);
       break;
     case 'r':
       trying.resumes = true;
@@ -229,8 +225,6 @@ int main(int argc, char **argv) {
          run.done, run.judge.searches, run.n_list, clock_now() - began, (double)run.states / n,
          (double)run.pairs / 2 / n, 100 * (double)run.cyclic / n, run.too_large);
   const char *why = judge_counts(&run.judge, run.only == NULL);
-  if (why == NULL && run.ceiling > 0)
-    why = judge_caching(&run.judge, run.ceiling);
   if (why != NULL)
     printf("FAIL: %s\n", why);
   judge_close(&run.judge);
