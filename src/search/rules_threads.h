@@ -42,7 +42,12 @@ static inline bool threads_and_leaning(const struct rules_case *c) {
 }
 
 static inline bool threads_and_forgets(const struct rules_case *c) {
-  return is_partitioned(c) && c->search->forget.kind != NULL;
+  const struct forget_kind *kind = c->search->forget.kind;
+  return is_partitioned(c) && kind != NULL && (!rules_drops(kind) || rules_by_progress(kind));
+}
+
+static inline bool threads_and_chains(const struct rules_case *c) {
+  return is_partitioned(c) && c->search->forget.chain;
 }
 
 #endif
