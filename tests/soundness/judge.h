@@ -22,7 +22,8 @@ struct judge {
   uint64_t base; /* bytes used while no search runs */
   char why[400]; /* what was wrong */
   uint64_t searches, expanded, events;
-  struct judge_count count;
+  /* Of ComBack with a cache, which has bounds of its own; of all others; of this search. */
+  struct judge_count rebuilt, count, *counting;
   bool gave_up; /* the last search, for its cache was too small */
   bool resumes; /* each search is saved and resumed as well, else one of eight */
 };

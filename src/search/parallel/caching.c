@@ -63,7 +63,6 @@ void caching_link(struct partition *p, uint32_t n, uint64_t depth) {
       tdtree_hold(nodes, tdtree_node(rows->number[i]));
       continue;
     }
-    at->flags |= TDTREE_REMOTE;
     at->event.choice = edge->source;
     wire_note(p, edge->event.action, WIRE_KEEPS, edge->source);
   }

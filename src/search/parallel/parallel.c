@@ -184,7 +184,7 @@ static void make_round(struct team *t, bool turns) {
   const struct status *sum = &t->sum;
   const uint64_t work =
       sum->rows + sum->unrefs + (turns ? sum->rows + sum->found - sum->level_end : sum->left);
-  const bool takes_turns = most > 0 && sum->stored + sum->rows > most && !t->keeps_nodes;
+  const bool takes_turns = most > 0 && sum->stored + sum->rows > most;
   t->orders = orders_of(t, turns);
   t->at.levels += turns;
   transport_exchange(&t->transport);
