@@ -3,7 +3,7 @@
 #define CAIRN_SEARCH_RULES_CYCLES_H
 
 #include "search/engine.h"
-#include "search/rules.h"
+#include "search/rules_case.h"
 #include "search/rules_traits.h"
 
 static inline unsigned engine_needs(const struct rules_case *c) {
