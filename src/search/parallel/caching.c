@@ -68,12 +68,6 @@ void caching_link(struct partition *p, uint32_t n, uint64_t depth) {
   }
 }
 
-bool caching_is_tight(const struct partition *p) {
-  const uint64_t size = p->team->whole.options->forget.cache_size;
-  return (size > 0 && p->team->sum.nodes > size / 2) ||
-         budget_left(p->budget) < budget_limit(p->budget) / 2;
-}
-
 void caching_hear(struct partition *p, enum wire_note kind, uint64_t node) {
   struct tdtree *nodes = tree_nodes(&p->search);
   if (kind == WIRE_KEEPS)

@@ -168,7 +168,7 @@ static struct orders orders_of(const struct team *t, bool turns) {
   const struct status *sum = &t->sum;
   const uint64_t most = options->limit.visits, size = options->forget.cache_size;
   struct orders orders = {.turns = turns, .visits = UINT64_MAX, .only = TS_NONE};
-  orders.collects = (sum->flags & STATUS_TIGHT) != 0;
+  orders.collects = (sum->flags & STATUS_TIGHT) || (size > 0 && sum->nodes > size / 2);
   orders.expands = !orders.collects || sum->unrefs <= sum->nodes / COLLECT_PART;
   if (size > 0)
     orders.visits = t->transport.n + (size - least(size, sum->nodes)) / CACHE_PART;

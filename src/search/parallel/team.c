@@ -45,7 +45,7 @@ static void describe(struct partition *p) {
   if (p->team->keeps_nodes) {
     s->nodes = tree_nodes(&p->search)->n;
     s->unrefs = p->n_unrefs + p->at.unrefs;
-    s->flags |= caching_is_tight(p) ? STATUS_TIGHT : 0;
+    s->flags |= budget_left(p->budget) < budget_limit(p->budget) / 2 ? STATUS_TIGHT : 0;
   }
 }
 

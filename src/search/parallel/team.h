@@ -48,7 +48,7 @@ enum status_flag {
   STATUS_STOP = 1,
   STATUS_PARTIAL = 2, /* a state is expanded in part, so it cannot be saved */
   STATUS_NEWS = 4,    /* for the visitor */
-  STATUS_TIGHT = 8,   /* the cache is short of states to evict */
+  STATUS_TIGHT = 8,   /* a partition that caches has used half of its memory */
   STATUS_SAVE = 16,   /* a checkpoint is due */
   STATUS_FIGURES = 32 /* so are complete figures */
 };
@@ -265,8 +265,6 @@ void caching_open(struct partition *);
 void caching_make_room(struct partition *);
 /* Rows [0, n) of `arrived` were put: links the new nodes to their predecessors. */
 void caching_link(struct partition *, uint32_t n, uint64_t depth);
-/* Whether unref messages are needed to have enough states that can be evicted. */
-bool caching_is_tight(const struct partition *);
 /* WIRE_KEEPS or WIRE_UNREF has come for a node. */
 void caching_hear(struct partition *, enum wire_note, uint64_t node);
 void caching_send_unrefs(struct partition *);
