@@ -125,10 +125,11 @@ static bool open_team(struct team *t) {
   t->worker.engine = engines[0];
   t->keeps_nodes = s->options->forget.kind != NULL;
   t->is_packed = asked->ranks != NULL || ts_stride(s->shape) >= PACKED_FROM;
+  s->hash = hash_open(s->shape, s->options->seed, s->budget);
   const bool fine = transport_open(&t->transport, asked->partitions, asked->threads,
                                    asked->ranks, s->budget) &&
-                    open_tables(t) && search_open_notes(s->result, s->shape) &&
-                    worker_open_walk(&t->worker);
+                    s->hash != NULL && open_tables(t) &&
+                    search_open_notes(s->result, s->shape) && worker_open_walk(&t->worker);
   if (!transport_all(&t->transport, fine))
     return false;
   if (!is_resumed)
