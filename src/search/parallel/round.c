@@ -208,7 +208,10 @@ static bool fire_batch(struct partition *p, uint64_t end) {
     fire_rest(p, &open, node);
   if (window > 0 && end > p->at.oldest + window)
     end = p->at.oldest + window;
-  if (p->worker.clock.ending != SEARCH_NO_LIMIT) /* the checkpoint should come soon */
+  /* A round that is cut short changes the search, so that is the last resort for a checkpoint.
+   */
+  if (p->worker.clock.ending != SEARCH_NO_LIMIT &&
+      p->worker.clock.checked + 1 >= p->worker.clock.ends_by)
     end = 0;
   const uint64_t soon = p->at.taken + enough; /* for states without successors */
   end = soon < end ? soon : end;
