@@ -7,6 +7,7 @@
 #   make lint       clang-tidy, with its analyzer, on the files affected by changes since the commit in .ci/tidy-base
 #   make lint-base  the same, then records HEAD there
 #   make sanitize   the tests under AddressSanitizer and UndefinedBehaviorSanitizer
+#   make race       the tests of threads under ThreadSanitizer
 #   make counts     counts of all reference models up to two million states, both compilers, every exact store
 #   make promela    Promela: counts of all reference models, their automata and random models beside Spin
 #   make nets       Petri nets: counts of all reference nets up to two million markings, formulas, random nets
@@ -27,6 +28,7 @@
 #   make bench-cycles   what looking for cycles costs, and how long lassos are, beside Spin
 #   make bench-promela  speed and memory beside Spin on thirteen models, and from text to verdict
 #   make bench-plan     cairn check without options, compared with spin -run on 26 cases
+#   make bench-threads  one thread against two, and against Spin's multi-core modes
 #   make walk       what a newcomer does, in a fresh clone without the libraries of the tests: try, install, uninstall, deb
 #   make fuzz       every fuzz target for FUZZ_SECONDS over its corpus
 #   make install    to PREFIX, with DESTDIR in front; make uninstall takes it away again
@@ -39,7 +41,7 @@ FUZZ_SECONDS ?= 30
 STRICT = $(if $(CI),--werror)
 SANITIZED_TESTS = tools/check.py build-sanitize --no-suite structure --no-suite lint --no-suite counts --timeout-multiplier 5
 
-.PHONY: all try walk check check-all lint lint-base estimates checkpoint counts promela nets soundness models mutants budget truth bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-promela bench-plan bench-cycles sanitize fuzz install uninstall deb clean setup setup-build
+.PHONY: all try walk check check-all lint lint-base estimates checkpoint counts promela nets soundness models mutants budget truth bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-promela bench-plan bench-threads bench-cycles sanitize race fuzz install uninstall deb clean setup setup-build
 
 all: build/build.ninja
 	@ninja -C build
@@ -73,6 +75,7 @@ check-all: setup
 	@tools/check.py build
 	@tools/lint.py tidy-all
 	@$(SANITIZED_TESTS)
+	@$(MAKE) --no-print-directory race
 	@tools/fuzz.py build-sanitize $(FUZZ_SECONDS)
 
 lint: setup
@@ -115,6 +118,10 @@ soundness: all
 	@build/tests/soundness/formulas -n 1000000 -s 1000000
 	@build/tests/soundness/pressure -n 100000
 	@build/tests/soundness/cycles -n 1000000
+	@build/tests/soundness/soundness -p 5 -w 2 -n 100000 -c /none
+	@build/tests/soundness/soundness -p 5 -w 2 -n 50000 -c cache
+	@build/tests/soundness/formulas -p 5 -n 100000
+	@build/tests/soundness/cycles -p 5 -n 100000
 	@tests/soundness/models.py --cairn build/cairn
 	@for way in por por:alone por:chosen por:stubborn; do python3 tests/soundness/por.py --cairn build/cairn --reduce $$way --most 200000 || exit 1; done
 	@tests/soundness/once.py --cairn build/cairn --dve 20000 --nets 60 --promela 100 --limits
@@ -166,6 +173,9 @@ bench-promela: all
 bench-plan: all
 	@bench/plan.py --cairn build/cairn
 
+bench-threads: all
+	@bench/threads.py --cairn build/cairn
+
 bench-cycles: all
 	@ninja -C build bench/cycles_bench
 	@bench/cycles.py --cairn build/cairn --bench build/bench/cycles_bench
@@ -188,6 +198,11 @@ build-sanitize/build.ninja:
 
 sanitize: setup build-sanitize/build.ninja
 	@$(SANITIZED_TESTS) --no-suite long --no-suite release
+
+race: setup
+	@test -f build-race/build.ninja || meson setup build-race --werror -Doptimization=1 -Ddebug=true -Db_sanitize=thread
+	@ninja -C build-race cairn
+	@tests/cli/races.py --cairn build-race/cairn --source .
 
 fuzz: setup build-sanitize/build.ninja
 	@tools/fuzz.py build-sanitize $(FUZZ_SECONDS)
@@ -212,4 +227,4 @@ deb: build/build.ninja
 	@scripts/deb
 
 clean:
-	rm -rf build build-sanitize
+	rm -rf build build-sanitize build-race

@@ -57,3 +57,12 @@ test('random indices in Promela', python, args: [files('random_indices.py'), '--
   '--count', (60 / few).to_string()], env: unfilled, suite: 'soundness', timeout: 240, workdir: meson.current_build_dir())
 test('pseudo-root on real models', python, args: [files('once.py'), '--cairn', cairn, '--dve', '1500', '--nets', '20', '--promela', '5'],
   env: unfilled, suite: 'soundness', timeout: 240)
+# The parallel search with 1 to 5 partitions, on one thread.
+test('partitions', soundness, suite: 'soundness', timeout: 120, args: ['-p', '5', '-w', '2', '-c', '/none', '-n', (2000 / tiny).to_string()])
+test('partitions with a cache', soundness, suite: 'soundness', timeout: 120, args: ['-p', '5', '-w', '2', '-c', 'cache', '-n', (1000 / tiny).to_string()])
+test('cycles in partitions', cycles, suite: 'soundness', timeout: 120, args: ['-p', '5', '-n', (1600 / tiny).to_string()])
+test('formulas in partitions', formulas, suite: 'soundness', timeout: 120, args: ['-p', '5', '-n', (1600 / tiny).to_string()])
+trusting = executable('trusting', 'trusting.c', objects: soundness.extract_all_objects(recursive: false), include_directories: include,
+  link_args: cheap + ['-Wl,--wrap=worker_mark_of'], link_with: [search_lib, store_lib, ts_lib, base_lib], dependencies: external)
+test('a trusting proviso is caught', find_program('sh'), suite: 'soundness', timeout: 120,
+  args: ['-c', '"$0" -p 5 -w 1 -n 20000 -c bfs/full/none/por | grep "^FAIL: seed.*verified without a reason"', trusting])

@@ -1,0 +1,189 @@
+#!/usr/bin/env python3
+"""The parallel search, compared with the sequential one and with Spin's multi-core modes.
+
+    bench/threads.py [--cairn PROGRAM] [--repeat N] [--folder DIR] [TABLE...]
+
+Each table is printed, and written to DIR/threads-TABLE.tsv. Without a name, `speed`, `overhead` and `spin` are made.
+
+    speed     one thread against two, with `full`, `tree` and --reduce auto
+    overhead  models with narrow levels, and more threads than cores
+    spin      two threads against pan with -DBFS_PAR and -DNCORE=2, without reductions or compile times
+    ranks     one process against two MPI ranks
+    memory    `tree` in 1 and 16 partitions
+    scaling   balance, rounds and bytes per event in 16 and 64 partitions, which do not depend on the cores
+
+Times are wall-clock seconds of the search, the best of N runs that alternate between the variants. A count that
+differs between exact unreduced searches fails the benchmark. The models are under $CAIRN_SHARED/models.
+"""
+import argparse
+import json
+import re
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import Any
+
+import public
+
+LARGE = ("at.4", "bopdp.5", "elevator2.3", "iprotocol.4", "lifts.7", "lup.4", "needham.4", "rether.6", "train-gate.6")
+HUGE = ("at.5", "szymanski.5", "frogs.5")
+PROMELA = ("at.4", "iprotocol.4", "elevator2.3", "szymanski.4")
+SPIN_MODES = {"BFS_PAR": (["-DBFS_PAR"], ["-u2", "-w26"]),
+              "NCORE": (["-DNCORE=2", "-DMEMLIM=8192", "-DVMAX=512"], ["-w26", "-m10000000"])}
+SPIN_SECONDS = 120
+
+Row = dict[str, str | float | int]
+Report = dict[str, Any]
+
+
+class Bench:
+    def __init__(self, cairn: str, repeat: int) -> None:
+        self.cairn = str(Path(cairn).resolve())
+        self.repeat = repeat
+
+    def run(self, model: Path, options: list[str], before: tuple[str, ...] = ()) -> Report:
+        command = [*before, self.cairn, "check", str(model), "--plan", "none", "--no-deadlock", "--compiler", "cc",
+                   "--json", "-", "--quiet", *options]
+        done = subprocess.run(command, capture_output=True, text=True, check=False)
+        if done.returncode != 0:
+            sys.exit(f"{' '.join(command)}: exit status {done.returncode}\n{done.stderr}")
+        report: Report = json.loads(done.stdout)
+        return report
+
+    def best(self, model: Path, common: list[str], *variants: list[str]) -> list[Report]:
+        """The fastest run of each variant; one that begins with `mpirun` names the ranks."""
+        def once(variant: list[str]) -> Report:
+            if variant[0] == "mpirun":
+                return self.run(model, [*common, "--mpi"], tuple(variant))
+            return self.run(model, common + variant)
+
+        runs = [[once(variant) for variant in variants] for _ in range(self.repeat)]
+        if "--reduce" not in common and len({(states(r), r["events"]) for turn in runs for r in turn}) != 1:
+            sys.exit(f"{model}: the counts differ")
+        return [min(column, key=seconds) for column in zip(*runs)]
+
+
+def dve(name: str) -> Path:
+    public.require(f"models/dve/{name}.dve")
+    return public.SHARED / f"models/dve/{name}.dve"
+
+
+def seconds(report: Report) -> float:
+    return float(report["seconds"]["search"])
+
+
+def states(report: Report) -> int:
+    return int(report["states"]["stored"])
+
+
+def threads(n: int) -> list[str]:
+    return ["--threads", str(n)]
+
+
+def compare(name: str, method: str, one: Report, many: Report) -> Row:
+    return {"model": name, "method": method, "states": states(one), "parallel_states": states(many),
+            "one_s": seconds(one), "parallel_s": seconds(many), "ratio": seconds(one) / seconds(many)}
+
+
+def speed(bench: Bench) -> Iterator[Row]:
+    for method in ("--store full", "--store tree", "--reduce auto"):
+        for name in LARGE:
+            yield compare(name, method, *bench.best(dve(name), method.split(), threads(1), threads(2)))
+
+
+def overhead(bench: Bench) -> Iterator[Row]:
+    for name, n in (("plc.3", 2), ("plc.3", 8), ("resistance.1", 2), ("at.4", 8), ("lifts.7", 8)):
+        yield compare(name, f"--threads {n}", *bench.best(dve(name), [], threads(1), threads(n)))
+
+
+def ranks(bench: Bench) -> Iterator[Row]:
+    for name in LARGE:
+        if name != "iprotocol.4":
+            yield compare(name, "2 ranks", *bench.best(dve(name), [], threads(1), ["mpirun", "-np", "2"]))
+
+
+def pan_seconds(model: Path, defines: list[str], arguments: list[str], expected: int) -> float:
+    """The limit, if pan fails, is too slow, or stores under 99 % of the states."""
+    with tempfile.TemporaryDirectory() as folder:
+        subprocess.run(["spin", "-a", "-o1", "-o2", "-o3", str(model.resolve())], cwd=folder, check=True,
+                       capture_output=True)
+        subprocess.run(["cc", "-O2", "-w", "-DSAFETY", "-DNOREDUCE", "-DNOCLAIM", *defines, "-o", "pan", "pan.c"],
+                       cwd=folder, check=True)
+        began = time.monotonic()
+        done = subprocess.run(["timeout", "-s", "INT", "-k", "5", str(SPIN_SECONDS), "./pan", "-E", "-n", *arguments],
+                              cwd=folder, check=False, capture_output=True, text=True, errors="replace")
+        taken = time.monotonic() - began
+    stored = re.search(r"([\d.e+]+) states, stored", done.stdout)
+    return taken if stored is not None and float(stored[1]) > 0.99 * expected else SPIN_SECONDS
+
+
+def spin(bench: Bench) -> Iterator[Row]:
+    public.require_spin()
+    for name in PROMELA:
+        model = public.SHARED / f"models/promela/beem/{name}.pm"
+        [ours] = bench.best(model, [], threads(2))
+        theirs = {f"{mode}_s": pan_seconds(model, *how, states(ours)) for mode, how in SPIN_MODES.items()}
+        yield {"model": name, "method": "2 cores", "states": states(ours), "cairn_s": seconds(ours), **theirs,
+               "ratio": min(theirs.values()) / seconds(ours)}
+
+
+def memory(bench: Bench) -> Iterator[Row]:
+    for name in HUGE:
+        one, many = (bench.run(dve(name), ["--store", "tree", *threads(n)]) for n in (1, 16))
+        yield {"model": name, "method": "tree, 16 partitions", "states": states(one),
+               "one_resident": one["memory"]["peak_resident"], "many_resident": many["memory"]["peak_resident"],
+               "one_store": one["memory"]["store"], "many_store": many["memory"]["store"],
+               "ratio": many["memory"]["store"] / one["memory"]["store"]}
+
+
+def scaling(bench: Bench) -> Iterator[Row]:
+    """`ratio` is all work divided by that of each round's busiest partition."""
+    for n in (16, 64):
+        for name in ("plc.3", "at.4", "elevator2.3", "rether.6", HUGE[0]):
+            report = bench.run(dve(name), threads(n))
+            team = report["parallel"]
+            yield {"model": name, "method": f"{n} partitions", "states": states(report), "events": report["events"],
+                   "rounds": team["rounds"], "imbalance": team["largest_partition"] * n / states(report),
+                   "bytes_per_event": team["bytes"] / report["events"], "ratio": team["work"] / team["critical_work"]}
+
+
+TABLES: dict[str, Callable[[Bench], Iterator[Row]]] = {
+    table.__name__: table for table in (speed, overhead, spin, ranks, memory, scaling)}
+
+
+def show(name: str, bench: Bench, folder: Path) -> None:
+    lines: list[str] = []
+    ratios: dict[str, list[float]] = {}
+    for row in TABLES[name](bench):
+        new = [] if lines else ["\t".join(row)]
+        new.append("\t".join(f"{value:.3f}" if isinstance(value, float) else str(value) for value in row.values()))
+        print("\n".join(new), flush=True)
+        lines += new
+        ratios.setdefault(str(row["method"]), []).append(float(row["ratio"]))
+    (folder / f"threads-{name}.tsv").write_text("\n".join(lines) + "\n")
+    for method, values in ratios.items():
+        print(f"{name}, {method}: median ratio {statistics.median(values):.2f}")
+    print()
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--cairn", default="build/cairn")
+    parser.add_argument("--repeat", type=int, default=3)
+    parser.add_argument("--folder", type=Path, default=Path("build"))
+    parser.add_argument("tables", nargs="*", metavar="TABLE")
+    args = parser.parse_args()
+    for name in args.tables:
+        if name not in TABLES:
+            parser.error(f"there is no table {name}: choose from {', '.join(TABLES)}")
+    public.require("models/dve")
+    for name in args.tables or ("speed", "overhead", "spin"):
+        show(name, Bench(args.cairn, args.repeat), args.folder)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,79 @@
+#!/usr/bin/env python3
+"""Parallel searches whose levels are wide enough to run on several threads, for a build with ThreadSanitizer.
+
+    races.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
+
+A report of the sanitizer changes the exit status, which each run checks.
+"""
+
+import json
+import os
+import sys
+
+from harness import main
+from threads import C_MODEL, WORKERS, nets
+
+CUBE = "".join(f"byte n{i};\nprocess P{i} {{ state a; init a; trans a -> a {{ effect n{i} = (n{i} + 1) % 12; }}; }}\n"
+               for i in range(4)) + "system async;\n"
+COUNTERS = """byte total;
+active [4] proctype P() { byte n; end: do :: n < 6 -> n++ :: n == 6 -> n = 0; total = (total + 1) % 3 od }
+active proctype Watch() { assert(total < 3) }
+"""
+
+
+def search(t, *arguments, status=0, threads="3"):
+    answer = json.loads(t.check(*arguments, "--threads", threads, "--json", "-", "--quiet", status=status).stdout)
+    assert answer["parallel"]["threads"] == int(threads), answer["parallel"]
+    return answer
+
+
+def check_stores(t):
+    model = t.file("m.dve", CUBE)
+    for store in ["full", "tree", "collapse"]:
+        assert search(t, model, "--store", store)["states"]["stored"] == 12 ** 4
+    assert search(t, model, "--store", "bitline,1M", status=3)["states"]["stored"] > 12 ** 4 * 0.99
+    assert len(search(t, model, "--move-after", "4000", "--allow-lossy", status=3)["moves"]) == 3
+    assert search(t, model, "--max-states", "9000", status=3, threads="2")["states"]["stored"] == 9000
+
+
+def check_caching(t):
+    for scheme in ["unref", "pin"]:
+        answer = search(t, t.file("m.dve", CUBE), "--forget", f"cache,size=19000,remote={scheme}")
+        assert answer["states"]["visited"] >= 12 ** 4
+
+
+def check_promela_with_reduction(t):
+    assert search(t, t.file("m.pml", COUNTERS), "--reduce", "auto")["verdict"] == "verified"
+    assert search(t, t.file("w.pml", WORKERS), "--keep-going", status=1)["deadlocks"] > 0
+
+
+def check_liveness(t):
+    model = t.file("m.dve", CUBE)
+    assert search(t, model, "--ltl", "[]<>(n0 == 3) -> []<>(n0 > 2)")["verdict"] == "verified"
+    assert search(t, model, "--ltl", "<>[](n0 != 9 || n1 != 9)", "--reduce", "auto", status=1)["cycle"]
+
+
+def check_nets(t):
+    for net in nets(t):
+        assert search(t, net, "--queries", "QuasiLiveness", "--queries", "OneSafe")["states"]["stored"] > 0
+
+
+def check_models_in_c(t):
+    model = t.file("m.c", "#define FLAGS CAIRN_THREAD_SAFE\n" + C_MODEL)
+    assert search(t, model, "--allow-c")["states"]["stored"] == 900
+
+
+def check_checkpoint(t):
+    model = t.file("m.dve", CUBE)
+    assert search(t, model, "--checkpoint", "saved,0.001")["checkpoints"]["written"] > 0
+    assert search(t, model, "--resume", "saved", threads="2")["states"]["stored"] == 12 ** 4
+
+
+def check_swarm(t):
+    done = t.check(t.file("m.dve", CUBE), "--store", "bitstate,1M", "--runs", "4", "--threads", "2", status=3)
+    assert "inconclusive" in done.stdout
+
+
+if __name__ == "__main__":
+    os.environ["TSAN_OPTIONS"] = "halt_on_error=1 exitcode=66"
+    sys.exit(main(globals()))
