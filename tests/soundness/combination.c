@@ -272,7 +272,7 @@ struct search_options combination_options(struct combination *one, const struct 
         STORE_REBUILDS) { /* the tree has its own, which open_narrow() misses */
       options.store.hash_bits = one->narrow ? 8 : 0;
       options.store.rebuild.anchors =
-          seed % 5 == 0 ? STORE_NO_ANCHORS : (uint32_t)(seed / 5 % 9);
+          seed % 5 == 0 && n_states < FEW ? STORE_NO_ANCHORS : (uint32_t)(seed / 5 % 9);
     }
     options.limit.visits = 300 * (uint64_t)n_states;
     if (bits_next_random(&random) % 2 == 0) /* the tree is made later, where that can be */

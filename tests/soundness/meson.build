@@ -5,8 +5,8 @@ cheap = ['-Wl,--wrap=budget_map,--wrap=budget_unmap,--wrap=budget_peak_resident'
 soundness = executable('soundness', 'combination.c', 'control.c', 'judge.c', 'regions.c', 'resumed.c', 'soundness.c', 'system.c', 'table.c',
   include_directories: include, link_args: cheap, link_with: [search_lib, store_lib, ts_lib, base_lib],
   dependencies: external)
-test('soundness', soundness, suite: 'soundness', timeout: 120, args: ['-n', (2000 / tiny).to_string()])
-test('resumed', soundness, suite: 'soundness', timeout: 120, args: ['-r', '-n', (2000 / tiny).to_string(), '-f', '1000000'])
+test('soundness', soundness, suite: 'soundness', timeout: 120, args: ['-n', (2400 / tiny).to_string()])
+test('resumed', soundness, suite: 'soundness', timeout: 120, args: ['-r', '-n', (4000 / tiny).to_string(), '-f', '1000000'])
 # A counter shared by two states is used up by an event to one of them, then a second one comes to each.
 test('shared counters', soundness, suite: 'soundness', timeout: 120, args: ['-n', '1', '-f', '9911', '-c', 'bfs/full~/in-degree:age/edge-lean<'])
 reductions = executable('reductions', 'control.c', 'plain.c', 'reductions.c', 'system.c', 'table.c',

@@ -202,12 +202,12 @@ static bool counts_are_fine(const uint64_t limits[SEARCH_LIMITS], bool rebuilt) 
                                                 [SEARCH_TREE] = 5,
                                                 [SEARCH_MAX_VISITS] = 2,
                                                 [SEARCH_CYCLE] = 3};
-  /* ComBack with a cache is counted apart: all of these cache, and an eighth has sleep sets. */
+  /* ComBack with a cache is counted apart: all of these searches may revisit states. */
   static const uint32_t of_rebuilt[SEARCH_LIMITS] = {[SEARCH_NO_LIMIT] = 100,
                                                      [SEARCH_MEMORY] = 25,
-                                                     [SEARCH_TREE] = 6,
+                                                     [SEARCH_TREE] = 5,
                                                      [SEARCH_MAX_VISITS] = 5,
-                                                     [SEARCH_CYCLE] = 12};
+                                                     [SEARCH_CYCLE] = 10};
   const uint32_t *percent = rebuilt ? of_rebuilt : usual;
   uint64_t searches = 0;
   for (uint32_t i = 0; i < SEARCH_LIMITS; i++)
