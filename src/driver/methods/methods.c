@@ -102,15 +102,32 @@ static const char *strategy_in(const char *after_name, const struct frontier_kin
   return given ? after_name + 1 : order->strategy != NULL ? order->strategy : STRATEGY_DEFAULT;
 }
 
-/* What follows a method: nothing, or how many states are kept. */
+/* Moves over a word that ends at a comma or at the end. */
+static bool take_word(const char **rest, const char *word) {
+  const size_t n = strlen(word);
+  const bool is_there = strncmp(*rest, word, n) == 0 && strcspn(*rest + n, ",") == 0;
+  *rest += is_there ? n : 0;
+  return is_there;
+}
+
+/* What follows a method: how many states are kept, and the scheme of a parallel cache. */
 static const char *read_size(const char *rest, struct search_options *search) {
-  if (*rest == '\0')
-    return NULL;
-  if (strncmp(rest, ",size=", 6) != 0)
-    return "--forget: expected size=N after the comma, where N is a number of states";
-  rest += strlen(",size=");
-  if (!number(&rest, "", &search->forget.cache_size) || search->forget.cache_size == 0)
-    return "--forget: size=N needs a number of states";
+  const bool is_cache = search->forget.kind == forget_by_name("cache");
+  while (*rest != '\0') {
+    if (is_cache && take_word(&rest, ",remote=pin")) {
+      search->forget.remote = SEARCH_PIN;
+    } else if (is_cache && take_word(&rest, ",remote=unref")) {
+      search->forget.remote = SEARCH_UNREF;
+    } else if (is_cache && strncmp(rest, ",remote", 7) == 0) {
+      return "--forget: write remote=unref or remote=pin";
+    } else if (strncmp(rest, ",size=", 6) != 0 || search->forget.cache_size > 0) {
+      return "--forget: expected size=N after the comma, where N is a number of states";
+    } else {
+      rest += strlen(",size=");
+      if (!number(&rest, ",", &search->forget.cache_size) || search->forget.cache_size == 0)
+        return "--forget: size=N needs a number of states";
+    }
+  }
   return NULL;
 }
 
