@@ -11,6 +11,8 @@ Each table is printed, and written to DIR/threads-TABLE.tsv. Without a name, `sp
     ranks     one process against two MPI ranks
     memory    `tree` in 1 and 16 partitions
     scaling   balance, rounds and bytes per event in 16 and 64 partitions, which do not depend on the cores
+    caching   the smallest cache, in steps of 2 % of the states, with which one and four workers finish within five
+              visits per state
 
 Times are wall-clock seconds of the search, the best of N runs that alternate between the variants. A count that
 differs between exact unreduced searches fails the benchmark. The models are under $CAIRN_SHARED/models.
@@ -32,6 +34,8 @@ import public
 LARGE = ("at.4", "bopdp.5", "elevator2.3", "iprotocol.4", "lifts.7", "lup.4", "needham.4", "rether.6", "train-gate.6")
 HUGE = ("at.5", "szymanski.5", "frogs.5")
 PROMELA = ("at.4", "iprotocol.4", "elevator2.3", "szymanski.4")
+CACHED = ("at.2", "bakery.4", "bopdp.2", "firewire_tree.4", "gear.2", "iprotocol.2", "lamport_nonatomic.3",
+          "needham.3", "peterson.3", "plc.2")
 SPIN_MODES = {"BFS_PAR": (["-DBFS_PAR"], ["-u2", "-w26"]),
               "NCORE": (["-DNCORE=2", "-DMEMLIM=8192", "-DVMAX=512"], ["-w26", "-m10000000"])}
 SPIN_SECONDS = 120
@@ -49,7 +53,7 @@ class Bench:
         command = [*before, self.cairn, "check", str(model), "--plan", "none", "--no-deadlock", "--compiler", "cc",
                    "--json", "-", "--quiet", *options]
         done = subprocess.run(command, capture_output=True, text=True, check=False)
-        if done.returncode != 0:
+        if done.returncode != 0 and not (done.returncode == 3 and "--forget" in options):
             sys.exit(f"{' '.join(command)}: exit status {done.returncode}\n{done.stderr}")
         report: Report = json.loads(done.stdout)
         return report
@@ -151,8 +155,31 @@ def scaling(bench: Bench) -> Iterator[Row]:
                    "bytes_per_event": team["bytes"] / report["events"], "ratio": team["work"] / team["critical_work"]}
 
 
+def smallest_cache(bench: Bench, model: Path, total: int, scheme: str, workers: int) -> tuple[int, Report]:
+    """The percentage and the run."""
+    for percent in range(2, 200, 2):
+        cache = f"cache,size={total * percent // 100},remote={scheme}"
+        report = bench.run(model, ["--forget", cache, "--max-visits", str(5 * total), *threads(workers)])
+        if report["verdict"] == "verified":
+            return percent, report
+    sys.exit(f"{model}: no cache is large enough")
+
+
+def caching(bench: Bench) -> Iterator[Row]:
+    for name in CACHED:
+        total = states(bench.run(dve(name), threads(1)))
+        one, alone = smallest_cache(bench, dve(name), total, "unref", 1)
+        for scheme in ("unref", "pin"):
+            four, report = smallest_cache(bench, dve(name), total, scheme, 4)
+            yield {"model": name, "method": scheme, "states": total, "one_percent": one, "four_percent": four,
+                   "one_visits": alone["states"]["visited"] / total, "four_visits": report["states"]["visited"] / total,
+                   "crossed": report["parallel"]["crossed_events"] / report["events"],
+                   "rounds": report["parallel"]["rounds"],
+                   "speedup": report["parallel"]["work"] / report["parallel"]["critical_work"], "ratio": four / one}
+
+
 TABLES: dict[str, Callable[[Bench], Iterator[Row]]] = {
-    table.__name__: table for table in (speed, overhead, spin, ranks, memory, scaling)}
+    table.__name__: table for table in (speed, overhead, spin, ranks, memory, scaling, caching)}
 
 
 def show(name: str, bench: Bench, folder: Path) -> None:
