@@ -125,13 +125,14 @@ static size_t block_bytes(const struct swarm *s) {
 static bool open_members(struct swarm *s) {
   const struct swarm_wave *wave = s->wave;
   const struct search_options *options = wave->options;
+  const uint64_t each = budget_left_nominal(wave->budget) / wave->n;
+  const uint64_t share = each > block_bytes(s) ? each - block_bytes(s) : 0;
   for (uint32_t i = 0; i < wave->n && block_bytes(s) > 0; i++) {
     s->member[i].block = budget_alloc(wave->budget, BUDGET_OTHER, block_bytes(s));
     if (s->member[i].block == NULL)
       return false;
     options->summary->begin(options->visitor, s->member[i].block);
   }
-  const uint64_t share = budget_left_nominal(wave->budget) / wave->n;
   for (uint32_t i = 0; i < wave->n; i++) {
     s->member[i].swarm = s;
     s->member[i].share = budget_share(wave->budget, share);

@@ -9,6 +9,8 @@ test('promela fair merge facts', python, args: [random_verdicts, '--cairn', cair
   env: unfilled, suite: 'models', timeout: 600)
 test('promela plan', python, args: [random_verdicts, '--cairn', cairn, '--plan', '--count', few == 1 ? '80' : '10'],
   env: unfilled, suite: 'models', timeout: 600)
+test('promela plan with threads', python, args: [random_verdicts, '--cairn', cairn, '--plan', '--count', few == 1 ? '30' : '10'],
+  env: ['CAIRN_CPUS=4'], suite: 'models', timeout: 600)
 test('promela plan of reference models', python,
   args: [files('../promela/plan.py'), '--cairn', cairn, '--most', '3000', '--after', '20'], suite: 'counts', timeout: 600)
 # Seed 5 forces its fallback by a memory budget that the sanitizers alone would fill.
