@@ -156,6 +156,7 @@ static void settle(struct swarm *s, uint32_t i) {
   struct swarm_run *run = &s->run[i];
   const uint64_t least = atomic_load(&s->least);
   run->is_overtaken = run->result.work > least;
+  run->stored = 0;
   if (run->is_overtaken) {
     search_result_free(&run->result);
     for (uint32_t k = 0; k < m->n_marks && m->mark[k].work <= least; k++)
@@ -171,20 +172,21 @@ void swarm_search(const struct swarm_wave *wave, struct swarm_run *run) {
                     .least = UINT64_MAX,
                     .caller = pthread_self(),
                     .lock = PTHREAD_MUTEX_INITIALIZER};
-  for (uint32_t i = 0; i < wave->n; i++)
-    run[i] =
-        (struct swarm_run){.result = {.verdict = SEARCH_INCONCLUSIVE,
-                                      .guarantee = SEARCH_PARTIAL,
-                                      .limit = SEARCH_MEMORY,
-                                      .error = {.index = TS_NONE, .trail.initial = TS_NONE},
-                                      .store = wave->options->store.kind,
-                                      .budget = wave->budget}};
   struct pool *pool = pool_open(wave->n, wave->n, wave->budget);
   s.member = budget_alloc(wave->budget, BUDGET_OTHER, wave->n * sizeof *s.member);
   if (pool != NULL && s.member != NULL && open_members(&s)) {
     pool_run(pool, make_run, &s, POOL_LONG);
     for (uint32_t i = 0; i < wave->n; i++)
       settle(&s, i);
+  } else {
+    for (uint32_t i = 0; i < wave->n; i++)
+      run[i] =
+          (struct swarm_run){.result = {.verdict = SEARCH_INCONCLUSIVE,
+                                        .guarantee = SEARCH_PARTIAL,
+                                        .limit = SEARCH_MEMORY,
+                                        .error = {.index = TS_NONE, .trail.initial = TS_NONE},
+                                        .store = wave->options->store.kind,
+                                        .budget = wave->budget}};
   }
   pool_close(pool);
   close_members(&s);

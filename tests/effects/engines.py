@@ -86,7 +86,7 @@ CASES = {
     "--max-visits": (["--max-visits", "10"], [], MODEL),
     "--allow-lossy": (["--allow-lossy"], ["--move-after", "10"], MODEL),
     "--move-after": (["--move-after", "10"], [], MODEL),
-    "--threads": (["--threads", "2"], [], MODEL),
+    "--threads": (["--threads", "2"], ["--plan", "none"], MODEL),
     "--runs": (["--runs", "2"], ["--store", "compact:16"], MODEL),
     "--invariant": (["--invariant", "x < 9"], [], MODEL),
     "--define": (["-D", "MOST=3"], [], MODEL),
