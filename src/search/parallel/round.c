@@ -254,7 +254,8 @@ void round_expand(struct partition *p) {
   }
   waiting_end_round(p);
   wire_end(p, p->at.taken);
-  p->status->load += p->at.taken - taken;
+  p->status->expanded = p->at.taken - taken;
+  p->status->load += p->status->expanded;
 }
 
 void round_search(struct partition *p) {

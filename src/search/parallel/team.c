@@ -83,6 +83,7 @@ static void add(struct status *sum, const struct status *s) {
   sum->crossed += s->crossed;
   sum->bytes += s->bytes;
   sum->load += s->load;
+  sum->expanded += s->expanded;
   sum->nodes += s->nodes;
   sum->unrefs += s->unrefs;
   sum->count += s->count;
@@ -106,13 +107,14 @@ static void note_figures(struct team *t, uint64_t critical) {
   t->at.figures.bytes += sum->bytes;
   t->at.figures.work += sum->load;
   t->at.figures.critical += critical;
+  /* Most states are open between the two halves of a round. */
+  t->at.peak_open = larger(t->at.peak_open, sum->found - sum->visited + sum->expanded);
   f->stored = sum->stored;
   f->visited = sum->visited;
   f->events = sum->events;
   f->open = sum->found - sum->level_end + sum->left;
   f->depth = t->at.levels - (t->at.levels > 0);
   t->at.peak_stored = larger(t->at.peak_stored, sum->stored);
-  t->at.peak_open = larger(t->at.peak_open, f->open);
   t->at.peak_nodes = larger(t->at.peak_nodes, sum->nodes);
   t->worker.clock.work = sum->work / t->transport.n;
   while (result->n_moves < sum->n_moves)

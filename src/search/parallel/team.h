@@ -34,6 +34,7 @@ struct status {
   uint64_t rows, crossed; /* sent in this round: all, and to other partitions */
   uint64_t bytes;         /* sent to other partitions in this round */
   uint64_t load;          /* expansions, and rows sent and received, in this round */
+  uint64_t expanded;      /* states, in this round of the search */
   uint64_t nodes, unrefs; /* of state caching: in the tree; sent in this round or still to be */
   uint64_t count;         /* what a phase of OWCTY counts */
   uint64_t error;         /* 1 + the length of its counterexample; 0: it has none */
@@ -41,7 +42,7 @@ struct status {
   uint8_t flags;          /* enum status_flag */
   uint8_t stopped;        /* grades of the reduction that do not pay, 1 << grade */
   uint8_t n_moves, store; /* migrations, and the index of its store's kind */
-  uint8_t apart[58];      /* from the next one's cache line */
+  uint8_t apart[50];      /* from the next one's cache line */
 };
 
 enum status_flag {
