@@ -179,7 +179,7 @@ struct search_summary {
 
 struct ranks;
 
-/* The result depends on the number of partitions, but not on how they are run. */
+/* The result depends on the number of partitions, but not on that of threads. */
 struct search_parallel_options {
   uint32_t partitions; /* 0: the search is sequential */
   uint32_t threads;    /* that run them; 0 or 1: the caller's alone */

@@ -111,6 +111,11 @@ void partition_save(struct partition *p, struct sink *sink) {
   pass_own(p, sink);
 }
 
+/* With a cache line to spare, for the next block may be another thread's. */
+static size_t cursor_bytes(const struct partition *p) {
+  return p->team->transport.n * (sizeof *p->out + sizeof *p->in) + 128;
+}
+
 static bool open_rows(struct partition *p) {
   const struct ts_shape *shape = p->search.shape;
   const struct frontier_config config = {.shape = shape,
@@ -120,7 +125,8 @@ static bool open_rows(struct partition *p) {
                                          .endless = p->result.endless,
                                          .tick = worker_tick,
                                          .context = &p->worker};
-  p->out = budget_alloc(p->budget, BUDGET_OPEN, (p->team->transport.n + 8) * sizeof *p->out);
+  p->out = budget_alloc(p->budget, BUDGET_OPEN, cursor_bytes(p));
+  p->in = p->out == NULL ? NULL : (struct inbox *)(void *)(p->out + p->team->transport.n);
   p->pack = p->team->is_packed ? pack_open_sparse(shape, p->budget) : NULL;
   assert(p->pack == NULL || pack_bytes(p->pack) + 20 <= wire_row_bytes(p->team));
   return p->out != NULL && (p->pack != NULL || !p->team->is_packed) &&
@@ -182,7 +188,7 @@ void partition_close(struct partition *p) {
   pack_close(p->pack);
   waiting_close(p);
   lineage_free(&p->lineage);
-  budget_free(budget, BUDGET_OPEN, p->out, (p->team->transport.n + 8) * sizeof *p->out);
+  budget_free(budget, BUDGET_OPEN, p->out, cursor_bytes(p));
   array_free(budget, BUDGET_OPEN, p->unref, p->unref_room * sizeof *p->unref);
   array_free(budget, BUDGET_OTHER, p->targets, p->target_room * sizeof *p->targets);
   budget_unmap(budget, BUDGET_OTHER, p, sizeof *p);

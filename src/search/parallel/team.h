@@ -102,6 +102,13 @@ struct outbox {
   uint64_t note;       /* the last one that was written */
 };
 
+/* A box that is being read. */
+struct inbox {
+  const uint8_t *at, *end;
+  uint64_t newest;
+  uint32_t from;
+};
+
 /* A state that was expanded, by its number modulo team.at.window. */
 struct waiter {
   uint64_t name;   /* the store's, or its node */
@@ -152,6 +159,7 @@ struct partition {
    * the sender's. */
   struct rows fired, arrived;
   struct outbox *out; /* by partition */
+  struct inbox *in;   /* in the same block */
   struct pack *pack;  /* if rows travel packed */
   struct lineage lineage;
   struct waiting waiting;

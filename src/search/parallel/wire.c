@@ -11,6 +11,12 @@
 
 #define WIRE_INLINE static inline __attribute__((always_inline))
 
+/* Rows whose places in the store are requested together. A longer burst overflows the
+ * processor's queue of misses, with no other work to cover the wait. */
+enum { PREFETCHED = 8 };
+/* A rank reads this fraction of a box at once, while the next ones are still under way. */
+enum { EARLY_PART = 4 };
+
 /* Constants for the compiler in the two hot loops. */
 struct form {
   bool is_packed, is_fixed, has_node;
@@ -149,17 +155,13 @@ void wire_end(struct partition *p, uint64_t newest) {
 
 /* ---- receiving ----------------------------------------------------------------------- */
 
-struct inbox {
-  const uint8_t *at, *end;
-  uint64_t newest;
-  uint32_t from;
-};
-
-/* Appends rows to `arrived` until it is full. It has a row to spare, for copy(). */
+/* Appends rows to `arrived` until it is full, PREFETCHED at most. It has a row to spare, for
+ * copy(). */
 WIRE_INLINE void receive_as(struct partition *p, struct inbox *in, struct form form) {
   struct rows *rows = &p->arrived;
   const size_t stride = rows->batch.stride;
-  const uint32_t most = rows->batch.capacity - 1, fixed = p->search.shape->max_bytes;
+  const uint32_t full = rows->batch.capacity - 1, soon = rows->batch.n + PREFETCHED;
+  const uint32_t most = soon < full ? soon : full, fixed = p->search.shape->max_bytes;
   const uint8_t *at = in->at, *const end = in->end;
   const uint64_t newest = in->newest;
   uint32_t i = rows->batch.n;
@@ -218,24 +220,45 @@ static void hand_over(struct partition *p, void (*take)(struct partition *)) {
   p->arrived.batch.n = 0;
 }
 
-/* Its own box comes first, so that the others have time to arrive. */
+/* Reads from one box until `arrived` is full. False: the box is finished. */
+static bool read_batch(struct partition *p, struct inbox *in,
+                       void (*take)(struct partition *)) {
+  while (in->at < in->end && p->arrived.batch.n + 1 < p->arrived.batch.capacity)
+    receive_rows(p, in);
+  if (p->arrived.batch.n + 1 == p->arrived.batch.capacity)
+    hand_over(p, take);
+  return in->at < in->end;
+}
+
+/* Boxes are read in turns. That keeps the order of a sequential search roughly, in which most
+ * events to one state come close together, while its entry is still in the processor's cache.
+ */
 void wire_receive(struct partition *p,
                   void (*noted)(struct partition *, enum wire_note, uint64_t),
                   void (*take)(struct partition *)) {
   const struct transport *transport = &p->team->transport;
+  uint32_t n = 0;
   for (uint32_t k = 0; k < transport->n && !p->search.stop; k++) {
     const uint32_t from = (p->me + k) % transport->n;
     const struct box *box = transport_inbox(transport, from, p->me);
     if (box->used == 0)
       continue;
-    struct inbox in = {box->data + WIRE_HEAD, box->data + box->used, load(box->data), from};
-    for (uint64_t n = load(box->data + 8); n > 0; n--, in.at += 8)
-      noted(p, (enum wire_note)(load(in.at) % WIRE_NOTES), load(in.at) / WIRE_NOTES);
-    while (in.at < in.end && !p->search.stop) {
-      receive_rows(p, &in);
-      if (p->arrived.batch.n + 1 == p->arrived.batch.capacity)
-        hand_over(p, take);
-    }
+    struct inbox *in = &p->in[n];
+    *in = (struct inbox){box->data + WIRE_HEAD, box->data + box->used, load(box->data), from};
+    for (uint64_t notes = load(box->data + 8); notes > 0; notes--, in->at += 8)
+      noted(p, (enum wire_note)(load(in->at) % WIRE_NOTES), load(in->at) / WIRE_NOTES);
+    const uint8_t *early =
+        in->at + (transport->ranks == NULL ? 0 : (in->end - in->at) / EARLY_PART);
+    while (in->at < early && !p->search.stop)
+      read_batch(p, in, take);
+    n += in->at < in->end;
+  }
+  while (n > 0 && !p->search.stop) {
+    uint32_t kept = 0;
+    for (uint32_t k = 0; k < n; k++)
+      if (read_batch(p, &p->in[k], take))
+        p->in[kept++] = p->in[k];
+    n = kept;
   }
   hand_over(p, take);
 }
