@@ -58,6 +58,13 @@ cairn = executable('cairn', 'src/cli/main.c', c_args: version_flag, include_dire
   link_with: program_parts,
   dependencies: external, install: true)
 
+# --mpi loads this module, so the program itself needs no MPI.
+mpi = dependency('mpi', language: 'c', required: false, include_type: 'system')
+if mpi.found()
+  shared_module('cairn-mpi', 'src/transport/mpi.c', name_prefix: '', include_directories: include,
+    dependencies: mpi, install: true, install_dir: 'lib/cairn')
+endif
+
 install_data('README.md', 'LICENSE', 'NOTICE', install_dir: get_option('datadir') / 'doc/cairn')
 install_subdir('docs', install_dir: get_option('datadir') / 'doc/cairn')
 install_subdir('models', install_dir: get_option('datadir') / 'doc/cairn', exclude_directories: '__pycache__')

@@ -4,6 +4,7 @@
  * status.
  */
 #include "cli/command.h"
+#include "cli/launched.h"
 #include "cli/several.h"
 #include "driver/driver.h"
 #include "driver/output/target.h"
@@ -37,14 +38,8 @@ void command_check_refused(const struct options *o) {
     outfile_commit(&out);
 }
 
-int command_check(const struct options *o) {
-  if (several_asked(o))
-    return several_check(o);
-  const struct driver_request request = {.options = o,
-                                         .host.terminal = isatty(STDERR_FILENO) ? stderr : NULL,
-                                         .writes_trail = true};
-  clock_watch_signals();
-  struct driver *d = driver_run(&request);
+/* Closes the driver, and returns the exit status. */
+static int report(const struct options *o, struct driver *d) {
   if (d == NULL)
     return fail_with(3, "out of memory");
   if (!options_to_stdout(o, OPTION_JSON))
@@ -56,4 +51,25 @@ int command_check(const struct options *o) {
   driver_print_resume(d);
   driver_close(d);
   return status;
+}
+
+int command_check(const struct options *o) {
+  if (several_asked(o))
+    return several_check(o);
+  const struct driver_request request = {.options = o,
+                                         .host.terminal = isatty(STDERR_FILENO) ? stderr : NULL,
+                                         .writes_trail = true};
+  clock_watch_signals();
+  return report(o, driver_run(&request));
+}
+
+int command_check_launched(const struct launched *l) {
+  const struct options *o = &l->options;
+  struct driver *d = o->problem[0] == '\0' ? driver_run(&l->request) : NULL;
+  launched_dismiss(l);
+  if (o->problem[0] == '\0')
+    return report(o, d);
+  fprintf(stderr, "error: %s\n", o->problem);
+  command_check_refused(o);
+  return 2;
 }

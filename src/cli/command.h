@@ -9,6 +9,9 @@ int command_check(const struct options *);
 /* For a command line of `check` that has a mistake: writes the JSON object that it asks
  * for, if that much of it was understood. Prints nothing. */
 void command_check_refused(const struct options *);
+/* The same with --mpi, in rank 0; the command line may have a mistake. */
+struct launched;
+int command_check_launched(const struct launched *);
 int command_sim(const struct options *);
 int command_trail(const struct options *);
 int command_info(const struct options *);

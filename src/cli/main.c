@@ -2,6 +2,7 @@
 #include "cli/combinations.h"
 #include "cli/command.h"
 #include "cli/help.h"
+#include "cli/launched.h"
 
 #include "base/terminal.h"
 
@@ -136,7 +137,12 @@ int main(int argc, char **argv) {
   const bool fine = options_parse(&options, argc, argv, room);
   fit_terminal(&options);
   options.messages = stderr;
-  if (!fine) {
+  if (options.command == COMMAND_CHECK && options.value[OPTION_MPI].given &&
+      !options.wants_help) {
+    struct launched launched;
+    launched_begin(&launched, &options);
+    launched_exit(&launched, finish(command_check_launched(&launched)));
+  } else if (!fine) {
     fprintf(stderr, "error: %s\n", options.problem);
     if (argc < 2)
       options_help(COMMAND_NONE, false, stderr);

@@ -1,6 +1,6 @@
 # All but main(), which the top builds, so that the program is build/cairn.
 cli_lib = static_library('cli', files(
   'automaton.c', 'bench.c', 'by_hand.c', 'check.c', 'combinations.c', 'completion.c', 'expand.c',
-  'folder.c', 'graph.c', 'help.c', 'info.c', 'manual.c', 'set_names.c', 'several.c', 'shown.c', 'sim.c',
+  'folder.c', 'graph.c', 'help.c', 'info.c', 'launched.c', 'manual.c', 'set_names.c', 'several.c', 'shown.c', 'sim.c',
   'sim_run.c', 'sim_shown.c', 'trail.c', 'undone.c', 'written.c',
 ), include_directories: include, c_args: [version_flag] + traced, dependencies: external)

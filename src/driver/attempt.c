@@ -6,6 +6,7 @@
 #include "driver/swarm.h"
 
 #include "base/clock.h"
+#include "base/sink.h"
 #include "search/frontier/frontier.h"
 
 /* ---- before the search ----------------------------------------------------------------- */
@@ -113,10 +114,29 @@ static void note_run(struct attempt *a, struct runs *runs, struct search_result 
   runs->counts &= counts;
 }
 
+void attempt_agree(struct attempt *a, const struct search_result *result) {
+  if (result->limit == SEARCH_UNREADABLE)
+    cluster_fail(&a->failure, 2, sink_why(a->search.checkpoint.resume));
+  cluster_agree(a->search.parallel.ranks, &a->failure);
+}
+
+/* The other ranks have been told to prepare the same attempt. */
+static bool search_on_ranks(struct attempt *a, bool is_tentative,
+                            struct search_result *result) {
+  *result = (struct search_result){.budget = a->result.budget};
+  cluster_tell(a->search.parallel.ranks, CLUSTER_SEARCH);
+  if (!cluster_agree(a->search.parallel.ranks, &a->failure))
+    return false;
+  const bool counts = search_once(a, is_tentative, result);
+  attempt_agree(a, result);
+  return counts;
+}
+
 static void search_next(struct attempt *a, struct runs *runs, bool is_tentative) {
   struct search_result result;
   a->search.seed = runs->seed + runs->n;
-  const bool counts = search_once(a, is_tentative, &result);
+  const bool counts = (a->search.parallel.ranks != NULL ? search_on_ranks : search_once)(
+      a, is_tentative, &result);
   note_run(a, runs, &result, counts);
 }
 

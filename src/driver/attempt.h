@@ -2,6 +2,7 @@
 #ifndef CAIRN_DRIVER_ATTEMPT_H
 #define CAIRN_DRIVER_ATTEMPT_H
 
+#include "driver/cluster.h"
 #include "driver/load/variants.h"
 #include "driver/output/rerun.h"
 #include "driver/plan.h"
@@ -23,7 +24,8 @@ struct attempt {
   struct system system;
   struct search_result result;
   struct outcome outcome;
-  bool is_searched; /* the result has to be freed */
+  bool is_searched;               /* the result has to be freed */
+  struct cluster_failure failure; /* of another rank; the result then says nothing */
   /* Of a violation. */
   struct variant *unreduced; /* in which the counterexample is shown; NULL: `variant` */
   struct rerun rerun;
@@ -40,6 +42,9 @@ bool attempt_open(struct attempt *, const char **refusal);
 /* A search that the caller may abandon makes no estimates if memory runs out. False: the model
  * has to be compiled in another way, and the result says nothing. */
 bool attempt_search(struct attempt *, bool is_tentative);
+/* Collective, after a search on ranks: sets `failure` if a rank could not read its checkpoint.
+ */
+void attempt_agree(struct attempt *, const struct search_result *);
 /* Makes the outcome from the result. */
 void attempt_judge(struct attempt *);
 /* The model in which the counterexample is shown. */

@@ -4,6 +4,7 @@
  */
 #include "driver/checkpoint.h"
 
+#include "driver/cluster.h"
 #include "options/settings.h"
 
 #include "base/bits.h"
@@ -114,20 +115,70 @@ static void report_failure(struct checkpoint *c, const char *why) {
   fflush(out);
 }
 
+static bool write_whole(struct checkpoint *c, struct search *search) {
+  if (sink_create(c->sink, c->write, FORMAT)) {
+    put_head(c, c->sink);
+    search_save(search, c->sink);
+  }
+  const bool fine = sink_commit(c->sink);
+  c->bytes = fine ? sink_bytes(c->sink) : c->bytes;
+  report_failure(c, sink_why(c->sink));
+  return fine;
+}
+
+/* Returns the bytes of all parts. */
+static uint64_t write_parts(struct checkpoint *c, const struct checkpoint_set *set,
+                            struct search *search, struct cluster_failure *failure) {
+  struct ranks *ranks = c->ranks;
+  c->part = checkpoint_set_path(set, c->write, ranks->me);
+  if (sink_create(c->sink, c->part.at, CHECKPOINT_SET_FORMAT)) {
+    checkpoint_set_pass_part(set, ranks->me, c->sink);
+    search_save(search, c->sink);
+  }
+  if (!sink_commit(c->sink))
+    cluster_fail(failure, 3, sink_why(c->sink));
+  if (!c->is_collective || !cluster_agree(ranks, failure))
+    return sink_bytes(c->sink);
+  uint64_t all = 0;
+  for (uint32_t i = 0; i < ranks->n; i++) {
+    uint64_t bytes = sink_bytes(c->sink);
+    ranks_broadcast(ranks, i, &bytes, sizeof bytes);
+    all += bytes;
+  }
+  return all;
+}
+
+/* No other rank gets past the next broadcast before rank 0 has removed the unused slot. */
+static bool write_set(struct checkpoint *c, struct search *search) {
+  struct cluster_failure failure = {0};
+  struct checkpoint_set set = checkpoint_set_next(&c->own, c->write);
+  if (c->is_collective)
+    ranks_broadcast(c->ranks, 0, &set, sizeof set);
+  const uint64_t bytes = write_parts(c, &set, search, &failure);
+  if (c->ranks->me > 0)
+    return failure.status == 0;
+  if (failure.status == 0 && sink_create(c->sink, c->write, CHECKPOINT_SET_FORMAT)) {
+    checkpoint_set_pass_manifest(&set, c->ranks, c->sink);
+    put_head(c, c->sink);
+  }
+  if (failure.status == 0 && !sink_commit(c->sink))
+    cluster_fail(&failure, 3, sink_why(c->sink));
+  const bool fine = failure.status == 0;
+  checkpoint_set_remove(fine ? &c->own : &set, c->write, c->ranks->n);
+  if (fine) {
+    c->own = set;
+    c->bytes = bytes + sink_bytes(c->sink);
+  }
+  report_failure(c, failure.why);
+  return fine;
+}
+
 /* Called between two expansions, when it is time. That a file cannot be written is no reason to
  * end the search. */
 static bool write_file(void *context, struct search *search) {
   struct checkpoint *c = context;
   double began = clock_now();
-  if (sink_create(c->sink, c->write, FORMAT)) {
-    put_head(c, c->sink);
-    search_save(search, c->sink);
-  }
-  if (sink_commit(c->sink)) {
-    c->written++;
-    c->bytes = sink_bytes(c->sink);
-  }
-  report_failure(c, sink_why(c->sink));
+  c->written += c->ranks == NULL ? write_whole(c, search) : write_set(c, search);
   c->last = clock_now();
   c->seconds += c->last - began;
   return true;
@@ -199,6 +250,15 @@ static const char *open_write(struct checkpoint *c, const char *given, struct ar
   return fine ? NULL : sink_why(c->sink);
 }
 
+/* The parts of a manifest that has a second name, from checkpoint_keep_old(), must stay. */
+static void take_manifest(struct checkpoint *c) {
+  struct stat info;
+  checkpoint_set_pass_manifest(&c->resumed, c->ranks, c->sink);
+  if (c->write != NULL && source_same_file(c->write, c->resume) && stat(c->write, &info) == 0 &&
+      info.st_nlink == 1)
+    c->own = c->resumed;
+}
+
 const char *checkpoint_open(struct checkpoint *c, const struct options *o, struct loaded *l,
                             struct search_checkpoint_options *options) {
   const char *write = o->value[OPTION_CHECKPOINT].text, *why = NULL;
@@ -215,25 +275,48 @@ const char *checkpoint_open(struct checkpoint *c, const struct options *o, struc
     why = open_write(c, write, l->arena, options);
   if (why != NULL || c->resume == NULL)
     return why;
-  uint32_t format = FORMAT;
-  return sink_read(c->sink, c->resume, OLDEST, &format) ? take_head(c, l, format)
-                                                        : sink_why(c->sink);
+  uint32_t format = CHECKPOINT_SET_FORMAT;
+  if (sink_read(c->sink, c->resume, OLDEST, &format) && format == CHECKPOINT_SET_FORMAT)
+    take_manifest(c);
+  else if (c->ranks != NULL)
+    sink_refuse(c->sink, "was written without --mpi: resume it without");
+  return sink_is_fine(c->sink) ? take_head(c, l, format) : sink_why(c->sink);
 }
 
-const char *checkpoint_begin(struct checkpoint *c, const struct ts_shape *shape,
-                             struct search_checkpoint_options *options) {
-  c->shape = shape;
-  options->elapsed = clock_now() - c->last;
-  if (!checkpoint_is_pending(c))
-    return NULL;
-  options->resume = c->sink;
-  c->is_resumed = true;
+/* The end of what put_head() wrote. */
+static void take_shape(struct checkpoint *c, const struct ts_shape *shape) {
   sink_same(c->sink, shape->model_hash, "was written for another model");
   sink_same(c->sink, ts_stride(shape), "was written for another layout of the model");
   sink_same(c->sink, shape->n_actions, "was written for another layout of the model");
   for (uint32_t i = 0; i < 2; i++)
     if (c->note[i] != NULL)
       *c->note[i] = sink_take_number(c->sink);
+}
+
+/* Only rank 0 reads the manifest to its end. */
+static void open_part(struct checkpoint *c) {
+  uint32_t format = CHECKPOINT_SET_FORMAT;
+  if (c->ranks->me == 0 && !sink_commit(c->sink))
+    return;
+  c->part = checkpoint_set_path(&c->resumed, c->resume, c->ranks->me);
+  if (sink_read(c->sink, c->part.at, OLDEST, &format))
+    checkpoint_set_pass_part(&c->resumed, c->ranks->me, c->sink);
+}
+
+const char *checkpoint_begin(struct checkpoint *c, const struct ts_shape *shape,
+                             struct search_options *search) {
+  struct search_checkpoint_options *options = &search->checkpoint;
+  c->is_collective = search->parallel.ranks != NULL;
+  c->shape = shape;
+  options->elapsed = clock_now() - c->last;
+  if (!checkpoint_is_pending(c))
+    return NULL;
+  options->resume = c->sink;
+  c->is_resumed = true;
+  if (c->ranks == NULL || c->ranks->me == 0)
+    take_shape(c, shape);
+  if (c->ranks != NULL)
+    open_part(c);
   return sink_is_fine(c->sink) ? NULL : sink_why(c->sink);
 }
 

@@ -8,6 +8,7 @@
 #ifndef CAIRN_DRIVER_CHECKPOINT_H
 #define CAIRN_DRIVER_CHECKPOINT_H
 
+#include "driver/checkpoint_set.h"
 #include "driver/load/loader.h"
 
 #include "base/sink.h"
@@ -35,9 +36,13 @@ struct checkpoint {
   const struct ts_shape *shape;
   uint64_t *note[2]; /* numbers of the caller's, or NULL */
   struct sink *sink;
-  uint64_t written, bytes; /* files, each over the one before; of the last one */
-  double seconds;          /* that writing took */
-  char failure[600];       /* why the last one was not written; "": it was */
+  uint64_t written, bytes;            /* files, each over the one before; of the last one */
+  double seconds;                     /* that writing took */
+  char failure[600];                  /* why the last one was not written; "": it was */
+  struct ranks *ranks;                /* of --mpi, set before checkpoint_open(); or NULL */
+  bool is_collective;                 /* all of them take part in the current search */
+  struct checkpoint_set resumed, own; /* `own` is replaced by the next one that is written */
+  struct checkpoint_path part;        /* that the sink has open */
 };
 
 /* Reads both options, and the head of the file to resume: loaded->places becomes what it was,
@@ -57,7 +62,7 @@ static inline bool checkpoint_is_pending(const struct checkpoint *c) {
 /* Before each search that may be saved: completes its options. If it is the one in the file,
  * the notes are read. Returns why it cannot go on, or NULL. */
 const char *checkpoint_begin(struct checkpoint *, const struct ts_shape *,
-                             struct search_checkpoint_options *);
+                             struct search_options *);
 void checkpoint_close(struct checkpoint *);
 
 #endif

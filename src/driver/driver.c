@@ -1,6 +1,7 @@
 /* driver.c - one verification: load, plan, search, report. Read run() first. */
 #include "driver/driver.h"
 
+#include "driver/follow.h"
 #include "driver/output/outputs.h"
 #include "driver/output/print.h"
 #include "driver/queries.h"
@@ -26,7 +27,34 @@ struct driver {
   struct driver_result result;
   jmp_buf spent; /* the last resort where an arena has no memory */
   bool has_run;
+  const char *no_ranks;
+  struct cluster_identity identity;
 };
+
+/* For the buffers that MPI allocates after it has started: in all, and for each rank. */
+enum { MPI_BYTES = 1 << 20, MPI_RANK_BYTES = 64 << 10 };
+
+static bool follows(const struct driver *d) {
+  return d->plan.ranks != NULL && d->plan.ranks->me > 0;
+}
+
+static const char *ranks_refusal(const struct driver *d) {
+  if (d->plan.ranks != NULL)
+    return d->plan.ranks->n > SEARCH_MOST_PARTITIONS ? "--mpi is for at most 65,536 ranks"
+                                                     : NULL;
+  if (!d->plan.o->value[OPTION_MPI].given)
+    return NULL;
+  return d->no_ranks != NULL ? d->no_ranks
+                             : "--mpi is for the command line; the library has --threads";
+}
+
+static bool reserve_for_ranks(struct driver *d) {
+  const struct ranks *ranks = d->plan.ranks;
+  return ranks == NULL ||
+         budget_claim(d->loaded.budget, BUDGET_OTHER,
+                      MPI_BYTES + (uint64_t)ranks->n * MPI_RANK_BYTES) ||
+         loaded_spent(&d->loaded);
+}
 
 /* What a model says of its runs and nobody can check does not matter then. */
 static bool asks_of_states_only(const struct options *o) {
@@ -58,14 +86,19 @@ static bool load_failed(struct driver *d) {
 
 static bool load(struct driver *d) {
   struct loaded *l = &d->loaded;
-  bool fine = loaded_start(l, d->plan.o);
+  bool fine = loaded_start(l, d->plan.o) && reserve_for_ranks(d);
   if (fine) {
     arena_guard_last(l->arena, &d->spent);
-    const char *why = checkpoint_open(&d->checkpoint, d->plan.o, l, &d->plan.search.checkpoint);
+    const bool lacks_ranks = d->plan.o->value[OPTION_RESUME].given && ranks_refusal(d) != NULL;
+    const char *why =
+        lacks_ranks ? ranks_refusal(d)
+                    : checkpoint_open(&d->checkpoint, d->plan.o, l, &d->plan.search.checkpoint);
     set_options(d, l->o);
     d->plan.invariant = loaded_invariants(l, d->plan.o, &d->plan.n_invariants);
     if (why == NULL)
       why = methods_read(&d->plan.methods, d->plan.o, l, &d->plan.search);
+    if (why == NULL)
+      why = ranks_refusal(d);
     if (why != NULL)
       return job_refuse(&d->job, why);
     if (d->checkpoint.resume != NULL) {
@@ -76,7 +109,7 @@ static bool load(struct driver *d) {
     d->outcome->reduce = d->plan.methods.reduce_text;
     fine = loaded_parse(l, d->plan.invariant, d->plan.n_invariants) &&
            queries_load(&d->plan.queries, l);
-    why = fine ? outputs_refusal(l, d->checkpoint.write) : NULL;
+    why = fine && !follows(d) ? outputs_refusal(l, d->checkpoint.write) : NULL;
     if (why != NULL)
       return job_refuse(&d->job, why);
     fine = fine && loaded_compile(l, d->plan.o, options_warn_truncation(d->plan.o));
@@ -91,9 +124,24 @@ static bool load(struct driver *d) {
   const char *why = plan_choose(&d->plan);
   d->outcome->order = d->plan.order;
   rerun_prepare(&d->rerun, l, &d->checkpoint);
-  if (why == NULL)
+  if (d->plan.ranks != NULL)
+    d->identity = cluster_identify(l, d->checkpoint.resumed.id);
+  if (why == NULL && !follows(d))
     why = checkpoint_keep_old(&d->checkpoint, l->arena);
   return why == NULL || job_refuse(&d->job, why);
+}
+
+/* True if all other ranks have loaded the same. */
+static bool compare_ranks(struct driver *d) {
+  struct cluster_failure failure = {0};
+  if (d->plan.ranks == NULL)
+    return true;
+  cluster_share(d->plan.ranks,
+                &(struct cluster_command){.verb = CLUSTER_COMPARE, .identity = d->identity});
+  if (cluster_agree(d->plan.ranks, &failure))
+    return true;
+  loaded_fail(&d->loaded, (int)failure.status, "%s", failure.why);
+  return load_failed(d);
 }
 
 /* Without memory for it the counterexample is shown without its reasons. */
@@ -162,13 +210,36 @@ static void note_spent(struct driver *d) {
 static void run(struct driver *d) {
   if (setjmp(d->spent) != 0) {
     note_spent(d);
-  } else if (load(d) && runner_run(&d->job)) {
+  } else if (load(d) && compare_ranks(d) && runner_run(&d->job)) {
     finish(d);
   }
   if (d->loaded.arena != NULL)
     arena_guard_last(d->loaded.arena, NULL);
   d->outcome->diag = d->loaded.diag;
   d->has_run = true;
+}
+
+static bool open_to_follow(struct driver *d) {
+  if (setjmp(d->spent) != 0) {
+    note_spent(d);
+    return false;
+  }
+  d->job.deadline = 0;
+  if (d->plan.o->problem[0] != '\0') {
+    d->outcome->reason = d->plan.o->problem;
+    return false;
+  }
+  if (!load(d))
+    return false;
+  job_open(&d->job);
+  return true;
+}
+
+static void follow(struct driver *d) {
+  const bool is_open = open_to_follow(d);
+  if (d->loaded.arena != NULL)
+    arena_guard_last(d->loaded.arena, NULL);
+  follow_run(&d->job, is_open ? &d->identity : NULL);
 }
 
 struct driver *driver_run(const struct driver_request *request) {
@@ -178,6 +249,8 @@ struct driver *driver_run(const struct driver_request *request) {
     return NULL;
   const double began = clock_now(), seconds = o->value[OPTION_TIME].seconds;
   d->plan.loaded = &d->loaded;
+  d->plan.ranks = d->checkpoint.ranks = request->ranks;
+  d->no_ranks = request->no_ranks;
   d->job = (struct job){.plan = &d->plan,
                         .checkpoint = &d->checkpoint,
                         .rerun = &d->rerun,
@@ -188,7 +261,9 @@ struct driver *driver_run(const struct driver_request *request) {
   d->result.outcome = d->outcome = &d->job.blank;
   set_options(d, o);
   const struct guard_stop outer = guard_stop_by((struct guard_stop){is_time_up, d});
-  if (o->problem[0] != '\0')
+  if (follows(d))
+    follow(d);
+  else if (o->problem[0] != '\0')
     d->outcome->reason = o->problem;
   else if (outputs_probe(o, d->outcome))
     run(d);

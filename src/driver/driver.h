@@ -11,11 +11,17 @@
 #include "report/outcome.h"
 #include "report/progress.h"
 
+struct ranks;
+
 struct driver_request {
   const struct options
       *options; /* outlive the driver; with a problem, the request is rejected */
   struct progress_host host;
   bool writes_trail; /* also if the options name no file for it */
+  /* For --mpi. In ranks other than 0, driver_run() serves until rank 0 sends CLUSTER_DISMISS
+   * (cluster.h), and has no result. */
+  struct ranks *ranks;
+  const char *no_ranks; /* why there are none; NULL: the client does not offer them */
 };
 
 struct driver_result {

@@ -122,10 +122,13 @@ static struct variant_key key_of(const struct job *job, uint32_t task, enum plan
   return key;
 }
 
-/* The automatic plan keeps its first searches, probes and turns sequential. */
+/* The automatic plan keeps its first searches, probes and turns sequential. During a pause, the
+ * other ranks are in the middle of a search. */
 static uint32_t partitions_of(const struct job *job, const struct job_request *request) {
   if (job->outer == NULL && checkpoint_is_pending(job->checkpoint))
     return job->checkpoint->partitions;
+  if (job->outer != NULL && job->plan->ranks != NULL)
+    return 0;
   const bool is_main = request->stage == PLAN_MAIN && job->outer == NULL;
   return is_main || !job->plan->is_automatic ? job->task[request->task].partitions : 0;
 }
@@ -214,6 +217,21 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
   return NULL;
 }
 
+/* They compile their variant while this rank does. */
+static void prepare_ranks(struct job *job, const struct job_request *request,
+                          const struct variant_key *key) {
+  struct cluster_command command = {.verb = CLUSTER_PREPARE,
+                                    .task = request->task,
+                                    .stage = request->stage,
+                                    .key = *key,
+                                    .is_unreduced = job->is_unreduced,
+                                    .has_cycle = job->task[request->task].effort.has_cycle != 0,
+                                    .resumes = checkpoint_is_pending(job->checkpoint),
+                                    .retires_first = job->variants.first.is_retired};
+  if (job->plan->ranks != NULL && request->partitions > 0)
+    cluster_share(job->plan->ranks, &command);
+}
+
 /* The system's compiler need not work on the model as it was loaded if no main search is left
  * for it. */
 static void retire_first(struct job *job) {
@@ -242,7 +260,7 @@ static bool set_limits(struct job *job, const struct job_request *request, struc
   job->progress.limit = &search->limit;
   job->checkpoint->note[0] = a->net.model == NULL ? NULL : &a->net.most.in_marking;
   job->checkpoint->note[1] = a->net.model == NULL ? NULL : &a->net.most.in_place;
-  const char *why = checkpoint_begin(job->checkpoint, a->system.ts->shape, &search->checkpoint);
+  const char *why = checkpoint_begin(job->checkpoint, a->system.ts->shape, search);
   return why == NULL || job_refuse(job, why);
 }
 
@@ -428,6 +446,7 @@ uint64_t job_search(struct job *job, const struct job_request *asked) {
   for (;;) {
     const struct variant_key key = key_of(job, request->task, request->stage);
     chosen.partitions = partitions_of(job, request);
+    prepare_ranks(job, request, &key);
     struct attempt *a = job_begin(job, request, &key);
     if (a == NULL)
       return 0;
@@ -436,6 +455,7 @@ uint64_t job_search(struct job *job, const struct job_request *asked) {
     bool fine = set_limits(job, request, a);
     *running = a;
     const bool counts = fine && attempt_search(a, request->is_tentative);
+    fine &= a->failure.status == 0;
     if (fine && a->result.limit == SEARCH_UNREADABLE)
       fine = job_refuse(job, sink_why(job->checkpoint->sink));
     add_totals(&job->totals, &a->result);
@@ -453,6 +473,8 @@ uint64_t job_search(struct job *job, const struct job_request *asked) {
       return work;
     }
     *running = NULL;
+    if (a->failure.status != 0)
+      fail(job, request->task, (int)a->failure.status, a->failure.why);
     drop(job, a);
     if (!fine)
       return 0;

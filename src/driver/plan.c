@@ -137,7 +137,9 @@ bool plan_needs_fairness(const struct plan *p, const struct plan_task *task) {
 
 uint32_t plan_demands(const struct plan *p, const struct plan_task *task) {
   const bool is_spared = p->is_automatic && plan_needs_fairness(p, task);
-  return is_spared || p->o->value[OPTION_RUNS].number > 1 ? 0 : methods_threads(p->o);
+  if (is_spared || p->o->value[OPTION_RUNS].number > 1)
+    return 0;
+  return p->ranks != NULL ? p->ranks->n : methods_threads(p->o);
 }
 
 void plan_begin(struct plan *p, const struct plan_task *task, uint32_t partitions) {
@@ -152,6 +154,7 @@ void plan_begin(struct plan *p, const struct plan_task *task, uint32_t partition
       backward || claim != NULL ? NULL : loaded_why_forward(p->loaded);
   p->search.parallel.partitions = partitions;
   p->search.parallel.threads = partitions < p->threads.n ? partitions : p->threads.n;
+  p->search.parallel.ranks = partitions > 0 ? p->ranks : NULL;
   p->search.engine = engine_of(p, claim);
   choose_order(p, p->search.engine);
   choose_reduction(p);

@@ -5,6 +5,7 @@
 #include "driver/methods/methods.h"
 
 #include "net/query.h"
+#include "transport/ranks.h"
 
 struct plan_task {
   uint32_t claim;  /* of the shape; TS_NONE: safety */
@@ -27,6 +28,7 @@ struct plan {
   struct net_queries queries; /* n is 0: none were given */
   bool is_automatic;          /* tasks go through the stages of stages.h */
   struct plan_threads threads;
+  struct ranks *ranks; /* of --mpi, or NULL */
   /* From methods_read(), then adjusted to the current task. */
   struct methods methods;
   struct search_options search;
@@ -44,7 +46,7 @@ const char *plan_choose(struct plan *);
 void plan_begin(struct plan *, const struct plan_task *, uint32_t partitions);
 /* True if only fair cycles violate the task's claim. */
 bool plan_needs_fairness(const struct plan *, const struct plan_task *);
-/* The partitions that --threads N demands for a task, or 0. */
+/* The partitions that --threads N or --mpi demands for a task, or 0. */
 uint32_t plan_demands(const struct plan *, const struct plan_task *);
 /* The task's claim in a variant of the model, as the engine needs it; NULL for safety. */
 const struct claim *plan_claim(const struct plan *, const struct plan_task *,

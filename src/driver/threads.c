@@ -42,6 +42,10 @@ void threads_choose(struct plan *p) {
   const struct option_value *v = p->o->value, *asked = &v[OPTION_THREADS];
   struct plan_threads *t = &p->threads;
   p->methods.judged.asked |= p->loaded->ts->is_serial ? RULES_SERIAL : 0u;
+  if (p->ranks != NULL) {
+    *t = (struct plan_threads){.n = 1};
+    return;
+  }
   t->is_automatic = asked->number == 0;
   t->are_wanted = asked->given ? asked->number != 1 : p->is_automatic;
   t->n = t->is_automatic ? 1 : (uint32_t)asked->number;
@@ -70,12 +74,13 @@ bool threads_are_allowed(struct plan *p, const struct plan_task *task) {
 uint32_t threads_partitions(struct plan *p, const struct plan_task *task) {
   const struct option_value *v = p->o->value;
   const struct plan_threads *t = &p->threads;
-  if (!t->are_wanted || t->n < 2 || v[OPTION_RUNS].number > 1)
+  if (p->ranks == NULL && (!t->are_wanted || t->n < 2 || v[OPTION_RUNS].number > 1))
     return 0;
-  if (plan_needs_fairness(p, task) && v[OPTION_THREADS].given && !v[OPTION_QUIET].given)
+  if (plan_needs_fairness(p, task) && (v[OPTION_THREADS].given || p->ranks != NULL) &&
+      !v[OPTION_QUIET].given)
     fprintf(p->o->messages, "note: %s is checked on one thread because of --fairness\n",
             p->loaded->ts->shape->claim[task->claim].what);
-  if (plan_demands(p, task) > 0)
+  if (plan_demands(p, task) > 0 || p->ranks != NULL)
     return plan_demands(p, task);
   if (breaks_more(p, task, true))
     return 0;

@@ -245,8 +245,11 @@ static void print_threads(const struct outcome *run, bool all, FILE *out) {
     fprintf(out, "threads     %u, each with a run of its own\n", run->runs_at_once);
   if (p->partitions == 0)
     return;
-  fprintf(out, "threads     %u", p->threads);
-  if (p->partitions != p->threads)
+  if (p->ranks > 0)
+    fprintf(out, "ranks       %u", p->ranks);
+  else
+    fprintf(out, "threads     %u", p->threads);
+  if (p->ranks == 0 && p->partitions != p->threads)
     fprintf(out, ", for %u partitions", p->partitions);
   fputc('\n', out);
   if (!all)

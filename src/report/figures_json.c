@@ -378,6 +378,7 @@ static void write_parallel(struct json *json, const struct search_result *r) {
   json_object(json, "parallel", true);
   json_unsigned(json, "partitions", p->partitions);
   json_unsigned(json, "threads", p->threads);
+  json_unsigned(json, "ranks", p->ranks);
   json_unsigned(json, "rounds", p->rounds);
   json_unsigned(json, "crossed_events", p->crossed);
   json_unsigned(json, "bytes", p->bytes);

@@ -29,7 +29,9 @@ enum rules_asked {
   RULES_FORWARD = 32768,  /* it is known that the model, or the product, cannot go backward */
   RULES_PILOT = 65536,    /* it is to assume what a first search observes */
   RULES_SWARM = 131072,   /* its runs are made side by side */
-  RULES_SERIAL = 262144   /* it is known that the model is not thread-safe */
+  RULES_SERIAL = 262144,  /* it is known that the model is not thread-safe */
+  RULES_RANKS = 524288,   /* the partitions are the ranks of --mpi, */
+  RULES_THREADS = 1048576 /* and several threads are asked for */
 };
 
 #endif

@@ -2,6 +2,7 @@
  *
  * A mark in braces is a name of the case in question, or a list of all methods that satisfy a
  * condition. So the ways out name a new method as soon as it is listed with its kind.
+ * The mark {a|b} is b with --mpi, and a otherwise.
  */
 #include "search/rules.h"
 
@@ -251,6 +252,13 @@ static const char *why_forward(const struct rules_case *c) {
 static void write_mark(struct writer *w, const struct rules_case *c, const char *mark,
                        size_t n) {
   const struct search_options *s = c->search;
+  const char *bar = memchr(mark, '|', n);
+  if (bar != NULL) {
+    const size_t first = (size_t)(bar - mark);
+    const bool is_second = (c->asked & RULES_RANKS) != 0;
+    write_text(w, is_second ? bar + 1 : mark, is_second ? n - first - 1 : first);
+    return;
+  }
   for (uint32_t i = 0; i < sizeof lists / sizeof *lists; i++)
     if (strlen(lists[i].mark) == n && memcmp(lists[i].mark, mark, n) == 0) {
       write_list(w, lists[i].item);

@@ -1,4 +1,4 @@
-/* rules_threads.h - the conditions of the rules about threads. For rules.c. */
+/* rules_threads.h - the conditions of the rules about threads and ranks. For rules.c. */
 #ifndef CAIRN_SEARCH_RULES_THREADS_H
 #define CAIRN_SEARCH_RULES_THREADS_H
 
@@ -11,6 +11,14 @@ static inline bool is_partitioned(const struct rules_case *c) {
 /* Several threads call the model. */
 static inline bool has_threads(const struct rules_case *c) {
   return is_partitioned(c) || (c->asked & RULES_SWARM);
+}
+
+static inline bool ranks_and_threads(const struct rules_case *c) {
+  return (c->asked & RULES_RANKS) && (c->asked & RULES_THREADS);
+}
+
+static inline bool ranks_and_runs(const struct rules_case *c) {
+  return (c->asked & RULES_RANKS) && (c->asked & RULES_RUNS);
 }
 
 static inline bool threads_and_serial(const struct rules_case *c) {

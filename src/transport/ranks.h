@@ -6,11 +6,14 @@
 #ifndef CAIRN_TRANSPORT_RANKS_H
 #define CAIRN_TRANSPORT_RANKS_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <string.h>
 
 struct ranks {
   uint32_t me, n;
+  uint32_t on_host; /* ranks that share this one's memory, itself included */
   /* Starts to send `bytes` to another rank, and to receive at most `room` bytes from it. */
   void (*swap)(struct ranks *, uint32_t other, const void *out, size_t bytes, void *in,
                size_t room);
@@ -20,6 +23,25 @@ struct ranks {
   void (*finish)(struct ranks *);
   /* Called by all ranks together: replaces the bytes by their bitwise OR over all ranks. */
   void (*merge)(struct ranks *, void *bytes, size_t n);
+  /* Called by all ranks, last. */
+  void (*close)(struct ranks *);
 };
+
+enum { RANKS_ABI = 1 }; /* changes with either struct */
+
+struct ranks_module { /* exported by the module as `cairn_ranks` */
+  uint32_t abi;
+  struct ranks *(*open)(void);
+};
+
+/* Loads and starts MPI, once in a process. NULL: `why` says what to install. */
+struct ranks *ranks_open(char *why, size_t size);
+
+/* Called by all ranks together: all get the bytes of rank `from`. */
+static inline void ranks_broadcast(struct ranks *ranks, uint32_t from, void *bytes, size_t n) {
+  if (ranks->me != from)
+    memset(bytes, 0, n);
+  ranks->merge(ranks, bytes, n);
+}
 
 #endif

@@ -237,6 +237,8 @@ static bool either(const struct options *o, enum option a, enum option b) {
 
 uint32_t methods_threads(const struct options *o) {
   const uint64_t n = o->value[OPTION_THREADS].number;
+  if (o->value[OPTION_MPI].given)
+    return 1;
   return n > 1 && !o->value[OPTION_RESUME].given ? (uint32_t)n : 0;
 }
 
@@ -244,6 +246,8 @@ uint32_t methods_threads(const struct options *o) {
 static unsigned asked(const struct options *o) {
   const unsigned runs = RULES_RUNS | (methods_threads(o) > 0 ? RULES_SWARM : 0u);
   return (o->value[OPTION_RUNS].number > 1 ? runs : 0u) |
+         (o->value[OPTION_MPI].given ? RULES_RANKS : 0u) |
+         (o->value[OPTION_THREADS].number > 1 ? RULES_THREADS : 0u) |
          (o->value[OPTION_MOVE_AFTER].given ? RULES_MOVE_AFTER : 0u) |
          (o->value[OPTION_NO_PARENTS].given ? RULES_NO_PARENTS : 0u) |
          (either(o, OPTION_CHECKPOINT, OPTION_RESUME) ? RULES_CHECKPOINT : 0u) |

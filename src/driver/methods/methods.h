@@ -30,8 +30,8 @@ struct methods {
 /* The order in which an engine (NULL: the first) searches where the user does not say. */
 const struct frontier_kind *methods_order(const struct engine *);
 
-/* The N > 1 of --threads N, which methods have to allow; else 0. A search that is resumed takes
- * it only as an offer. */
+/* The N > 1 of --threads N, which methods have to allow; 1 with --mpi, for any number of ranks;
+ * else 0. A search that is resumed takes it only as an offer. */
 uint32_t methods_threads(const struct options *);
 
 /* Reads --order, --store, --forget, --progress and --reduce: fills what the search options take

@@ -65,8 +65,10 @@ static const char *command_of(const struct rerun *r) {
 }
 
 /* The command line as it was typed, but resuming from this file. */
-static const char *resume_command(const struct rerun *r, const struct options *o,
+static const char *resume_command(const struct rerun *r, const struct checkpoint *p,
                                   const char *file) {
+  const struct options *o = p->typed;
+  const struct ranks *ranks = p->ranks;
   struct arena *arena = r->loaded->arena;
   const char *words = "", *model = quoted_word(arena, r->loaded->path);
   for (uint32_t i = 0; i < o->n_given; i++) {
@@ -78,7 +80,8 @@ static const char *resume_command(const struct rerun *r, const struct options *o
   }
   words = arena_printf(arena, "%s--resume %s", words, quoted_word(arena, file));
   const bool dashes = r->loaded->path[0] == '-' && r->loaded->path[1] != '\0';
-  return arena_printf(arena, "%s check %s %s%s%s", quoted_word(arena, o->program),
+  const char *launcher = ranks == NULL ? "" : arena_printf(arena, "mpirun -np %u ", ranks->n);
+  return arena_printf(arena, "%s%s check %s %s%s%s", launcher, quoted_word(arena, o->program),
                       dashes ? words : model, dashes ? "-- " : "", dashes ? model : words,
                       input_again(r));
 }
@@ -103,9 +106,9 @@ void rerun_prepare(struct rerun *r, const struct loaded *l, const struct checkpo
   r->loaded = l;
   r->suffix = "";
   if (p->write != NULL)
-    r->from_write = resume_command(r, p->typed, p->write);
+    r->from_write = resume_command(r, p, p->write);
   if (p->resume != NULL)
-    r->from_resume = resume_command(r, p->typed, p->resume);
+    r->from_resume = resume_command(r, p, p->resume);
   r->trail_path =
       r->loaded->o->value[OPTION_TRAIL].given ? o->value[OPTION_TRAIL].text : name_of(r, 1);
   const char **option = ARENA_ARRAY(r->loaded->arena, o->n_given + 1, const char *);

@@ -1,0 +1,91 @@
+/* launched.c - starts and ends a rank. See launched.h.
+ *
+ * Only rank 0 exits with Cairn's status, and the others with 0. A launcher kills all ranks as
+ * soon as one fails, which could cut off the report.
+ */
+#include "cli/launched.h"
+
+#include "cli/several.h"
+#include "driver/cluster.h"
+
+#include "base/clock.h"
+#include "base/machine.h"
+#include "report/number.h"
+
+#include <signal.h>
+#include <string.h>
+#include <termios.h>
+#include <unistd.h>
+
+/* mpirun answers Ctrl-C by killing the ranks within a second, but passes SIGUSR1 on. */
+static void interrupt(int number) {
+  (void)number;
+  raise(SIGTERM);
+}
+
+static void share_memory(struct options *o, const struct ranks *ranks) {
+  struct option_value *memory = &o->value[OPTION_MEMORY];
+  const uint64_t available = machine_free_memory(""), share = available / ranks->on_host;
+  if (available == UINT64_MAX || ranks->on_host == 1)
+    return;
+  if (!memory->given)
+    memory->number = share - share / 16 + machine_own_memory();
+  else if (memory->number > share && memory->number <= available)
+    fprintf(o->messages,
+            "warning: --memory is %s for each of the %u ranks on this host, but only %s are "
+            "free\n",
+            number_bytes(memory->number).at, ranks->on_host, number_bytes(available).at);
+}
+
+/* A launcher puts a pipe between a rank and the user's terminal. */
+static FILE *find_terminal(const struct ranks *ranks) {
+  struct termios mode;
+  if (isatty(STDERR_FILENO))
+    return stderr;
+  FILE *terminal = ranks == NULL || ranks->n == 1 ? NULL : fopen("/dev/tty", "r+e");
+  if (terminal == NULL || (tcgetattr(fileno(terminal), &mode) == 0 && !(mode.c_lflag & TOSTOP)))
+    return terminal;
+  fclose(terminal);
+  return NULL;
+}
+
+void launched_begin(struct launched *l, const struct options *given) {
+  struct options *o = &l->options;
+  *o = *given;
+  struct ranks *ranks = ranks_open(l->no_ranks, sizeof l->no_ranks);
+  l->request = (struct driver_request){
+      .options = o, .writes_trail = true, .ranks = ranks, .no_ranks = l->no_ranks};
+  if (o->problem[0] == '\0' && (several_asked(o) || strcmp(o->operand[0], "-") == 0))
+    options_wrong(o, "--mpi checks one model, from a file that every rank can read");
+  if (!o->value[OPTION_COLOR].given) /* Open MPI makes any standard output a terminal */
+    o->value[OPTION_COLOR].number = OPTIONS_COLOR_NEVER;
+  clock_watch_signals();
+  signal(SIGUSR1, interrupt);
+  const bool follows = ranks != NULL && ranks->me > 0;
+  FILE *nowhere = follows ? fopen("/dev/null", "we") : NULL;
+  o->messages = nowhere != NULL ? nowhere : o->messages;
+  if (ranks != NULL)
+    share_memory(o, ranks);
+  if (!follows) {
+    l->request.host.terminal = find_terminal(ranks);
+    return;
+  }
+  struct driver *d = driver_run(&l->request);
+  if (d == NULL)
+    _exit(3);
+  driver_close(d);
+  launched_exit(l, 0);
+}
+
+void launched_dismiss(const struct launched *l) {
+  if (l->request.ranks != NULL)
+    cluster_tell(l->request.ranks, CLUSTER_DISMISS);
+}
+
+/* MPI libraries do not free their memory, so no leak checker may run at the exit. */
+void launched_exit(const struct launched *l, int status) {
+  fflush(NULL);
+  if (l->request.ranks != NULL)
+    l->request.ranks->close(l->request.ranks);
+  _exit(status);
+}

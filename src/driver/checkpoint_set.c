@@ -1,0 +1,79 @@
+/* checkpoint_set.c - the names and headers of the files of a set. See checkpoint_set.h. */
+#include "driver/checkpoint_set.h"
+
+#include "base/bits.h"
+#include "base/staged.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+enum kind { MANIFEST, PART };
+
+static const char *name_in(const char *path) {
+  const char *slash = strrchr(path, '/');
+  return slash == NULL ? path : slash + 1;
+}
+
+struct checkpoint_set checkpoint_set_next(const struct checkpoint_set *last,
+                                          const char *manifest) {
+  struct checkpoint_set set = *last;
+  struct timespec now;
+  clock_gettime(CLOCK_REALTIME, &now);
+  uint64_t seed = last->id ^ (uint64_t)getpid() << 40 ^
+                  ((uint64_t)now.tv_sec * 1000000000 + (uint64_t)now.tv_nsec);
+  set.id = bits_next_random(&seed) | 1;
+  set.slot ^= 1;
+  if (last->id == 0)
+    snprintf(set.stem, sizeof set.stem, "%.200s.%08x", name_in(manifest),
+             (unsigned)(set.id >> 32));
+  return set;
+}
+
+struct checkpoint_path checkpoint_set_path(const struct checkpoint_set *set,
+                                           const char *manifest, uint32_t rank) {
+  struct checkpoint_path path;
+  char *resolved = staged_resolve(manifest);
+  const char *file = resolved != NULL ? resolved : manifest;
+  snprintf(path.at, sizeof path.at, "%.*s%s%c.rank%u", (int)(name_in(file) - file), file,
+           set->stem, set->slot ? 'a' : 'b', rank);
+  free(resolved);
+  return path;
+}
+
+void checkpoint_set_pass_manifest(struct checkpoint_set *set, const struct ranks *ranks,
+                                  struct sink *sink) {
+  uint64_t n = ranks == NULL ? 0 : ranks->n;
+  char what[120];
+  sink_section(sink, "ranks");
+  sink_same(sink, MANIFEST,
+            "is the part of one rank: resume from the file that --checkpoint named");
+  sink_pass_count(sink, &n, UINT32_MAX);
+  sink_pass(sink, set, sizeof *set);
+  snprintf(what, sizeof what,
+           "was written by %u rank%s: resume it with mpirun -np %u and --mpi", (unsigned)n,
+           n == 1 ? "" : "s", (unsigned)n);
+  if (ranks == NULL || n != ranks->n)
+    sink_refuse(sink, what);
+  if (memchr(set->stem, '\0', sizeof set->stem) == NULL || strchr(set->stem, '/') != NULL ||
+      set->slot > 1)
+    sink_refuse(sink, "is damaged");
+}
+
+void checkpoint_set_pass_part(const struct checkpoint_set *set, uint32_t rank,
+                              struct sink *sink) {
+  static const char other[] = "belongs to another checkpoint";
+  sink_section(sink, "ranks");
+  sink_same(sink, PART, other);
+  sink_same(sink, set->id, other);
+  sink_same(sink, rank, "was written by another rank");
+}
+
+void checkpoint_set_remove(const struct checkpoint_set *set, const char *manifest, uint32_t n) {
+  for (uint32_t rank = 0; rank < n && set->id != 0; rank++) {
+    const struct checkpoint_path path = checkpoint_set_path(set, manifest, rank);
+    unlink(path.at);
+  }
+}

@@ -1,0 +1,85 @@
+/* follow.c - obeys the commands of cluster.h. See follow.h.
+ *
+ * The attempt is the job's inner one, so that it shows no progress. Rank 0 watches the time.
+ */
+#include "driver/follow.h"
+
+static void fail_as_blank(const struct job *job, struct cluster_failure *failure) {
+  cluster_fail(failure, job->blank.verdict == OUTCOME_REJECTED ? 2 : 3, job->blank.reason);
+}
+
+static void compare(const struct job *job, const struct cluster_identity *own,
+                    const struct cluster_identity *first) {
+  struct cluster_failure failure = {0};
+  if (own == NULL)
+    fail_as_blank(job, &failure);
+  else if (cluster_difference(own, first) != NULL)
+    cluster_fail(&failure, 2, cluster_difference(own, first));
+  cluster_agree(job->plan->ranks, &failure);
+}
+
+static void open_attempt(struct job *job, const struct cluster_command *command,
+                         struct cluster_failure *failure) {
+  struct job_task *task = &job->task[command->task];
+  const struct job_request request = {.task = command->task,
+                                      .stage = (enum plan_stage)command->stage,
+                                      .partitions = job->plan->ranks->n};
+  job->is_unreduced = command->is_unreduced;
+  job->checkpoint->is_resumed = !command->resumes;
+  task->effort.has_cycle = command->has_cycle;
+  task->failure = NULL;
+  if (command->retires_first)
+    variants_retire(&job->variants, &job->variants.first);
+  struct attempt *a = job->inner = job_begin(job, &request, &command->key);
+  if (a == NULL && task->failure != NULL) {
+    cluster_fail(failure, 3, task->failure);
+  } else if (a == NULL) {
+    fail_as_blank(job, failure);
+  } else {
+    const char *why = checkpoint_begin(job->checkpoint, a->system.ts->shape, &a->search);
+    if (why != NULL)
+      cluster_fail(failure, 2, why);
+  }
+}
+
+static void prepare(struct job *job, const struct cluster_command *command,
+                    struct cluster_failure *failure) {
+  struct arena *arena = job->plan->loaded->arena;
+  jmp_buf spent;
+  jmp_buf *const before = arena_guard_last(arena, &spent);
+  job_drop_inner(job);
+  failure->status = 0;
+  if (setjmp(spent) == 0)
+    open_attempt(job, command, failure);
+  else
+    cluster_fail(failure, 3, LOADED_SPENT);
+  arena_guard_last(arena, before);
+}
+
+static void search(struct job *job, struct cluster_failure *failure) {
+  struct ranks *ranks = job->plan->ranks;
+  struct attempt *a = job->inner;
+  if (cluster_agree(ranks, failure)) {
+    search_run_once(a->system.ts, &a->search, a->variant->loaded->budget, &a->result);
+    a->is_searched = true;
+    attempt_agree(a, &a->result);
+    if (a->result.limit == SEARCH_PLACES && loaded_is_compiled(a->variant->loaded))
+      variants_retire(&job->variants, a->variant);
+  }
+  job_drop_inner(job);
+  budget_trim();
+}
+
+void follow_run(struct job *job, const struct cluster_identity *own) {
+  struct cluster_command command = {0};
+  struct cluster_failure failure = {0};
+  do {
+    cluster_share(job->plan->ranks, &command);
+    if (command.verb == CLUSTER_COMPARE)
+      compare(job, own, &command.identity);
+    else if (command.verb == CLUSTER_PREPARE)
+      prepare(job, &command, &failure);
+    else if (command.verb == CLUSTER_SEARCH)
+      search(job, &failure);
+  } while (command.verb != CLUSTER_DISMISS);
+}

@@ -1,0 +1,12 @@
+/* follow.h - the ranks other than 0: they take part in its parallel searches, and keep nothing.
+ */
+#ifndef CAIRN_DRIVER_FOLLOW_H
+#define CAIRN_DRIVER_FOLLOW_H
+
+#include "driver/job.h"
+
+/* Obeys rank 0 until it is dismissed. `own` is NULL if the job could not be opened; the job's
+ * blank outcome then says why. */
+void follow_run(struct job *, const struct cluster_identity *own);
+
+#endif

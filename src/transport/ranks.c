@@ -1,0 +1,46 @@
+/* ranks.c - finds and loads the MPI module, so that the program itself needs no MPI. */
+#include "transport/ranks.h"
+
+#include <dlfcn.h>
+#include <limits.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+/* Relative to the program: in the build tree, and in an installation. */
+static const char *const places[] = {"cairn-mpi.so", "../lib/cairn/cairn-mpi.so"};
+
+static bool find_module(char *path, size_t size) {
+  char program[PATH_MAX] = "";
+  if (readlink("/proc/self/exe", program, sizeof program - 1) <= 0)
+    return false;
+  const char *slash = strrchr(program, '/');
+  for (size_t i = 0; slash != NULL && i < sizeof places / sizeof *places; i++) {
+    snprintf(path, size, "%.*s/%s", (int)(slash - program), program, places[i]);
+    if (access(path, F_OK) == 0)
+      return true;
+  }
+  return false;
+}
+
+struct ranks *ranks_open(char *why, size_t size) {
+  char path[PATH_MAX + 32];
+  if (!find_module(path, sizeof path)) {
+    snprintf(why, size,
+             "--mpi needs the module cairn-mpi.so, which this installation lacks: install MPI "
+             "(on Debian, openmpi-bin and libopenmpi-dev) and build Cairn again");
+    return NULL;
+  }
+  /* MPI's own plug-ins look up its symbols globally. */
+  void *library = dlopen(path, RTLD_NOW | RTLD_GLOBAL);
+  const struct ranks_module *module = library == NULL ? NULL : dlsym(library, "cairn_ranks");
+  if (module == NULL)
+    snprintf(why, size, "--mpi cannot load MPI (%.300s): install it (on Debian, openmpi-bin)",
+             dlerror());
+  else if (module->abi != RANKS_ABI)
+    snprintf(why, size, "%.300s belongs to another version of Cairn: install Cairn again",
+             path);
+  else
+    return module->open();
+  return NULL;
+}
