@@ -16,6 +16,7 @@
 #   make budget     is the memory budget kept: every store and order, on models far too large
 #   make models     the small models in every way to search (minutes)
 #   make checkpoint 320 searches in 32 ways are killed and go on, and must end as if nothing had been (minutes)
+#   make ranks      --mpi: counts of 60 reference models on 2, 3 and 4 ranks; 20 runs lose a rank and resume
 #   make mutants    do the tests notice small wrong changes of the program? (hours)
 #   make estimates  what stores are estimated to take, beside what they do
 #   make truth      what lossy stores print against what they omit; 5,000 random combinations of options
@@ -41,7 +42,7 @@ FUZZ_SECONDS ?= 30
 STRICT = $(if $(CI),--werror)
 SANITIZED_TESTS = tools/check.py build-sanitize --no-suite structure --no-suite lint --no-suite counts --timeout-multiplier 5
 
-.PHONY: all try walk check check-all lint lint-base estimates checkpoint counts promela nets soundness models mutants budget truth bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-promela bench-plan bench-threads bench-cycles sanitize race fuzz install uninstall deb clean setup setup-build
+.PHONY: all try walk check check-all lint lint-base estimates checkpoint ranks counts promela nets soundness models mutants budget truth bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-promela bench-plan bench-threads bench-cycles sanitize race fuzz install uninstall deb clean setup setup-build
 
 all: build/build.ninja
 	@ninja -C build
@@ -88,6 +89,9 @@ lint-base: lint
 
 checkpoint: all
 	@tests/checkpoint/run.py --cairn build/cairn --kills 10 -v
+
+ranks: all
+	@tests/cli/ranks_long.py --cairn build/cairn --source .
 
 counts: all
 	@tests/counts/run.py --cairn build/cairn --most 2000000 --compilers tcc,cc
@@ -209,19 +213,21 @@ fuzz: setup build-sanitize/build.ninja
 
 # What is installed, below PREFIX.
 INSTALLED = bin/cairn include/cairn/cairn.h include/cairn/model.h lib/libcairn.so lib/libcairn.so.1 lib/libcairn.a \
-  lib/pkgconfig/cairn.pc share/man/man1/cairn.1 share/bash-completion/completions/cairn.bash \
+  lib/cairn/cairn-mpi.so lib/pkgconfig/cairn.pc share/man/man1/cairn.1 share/bash-completion/completions/cairn.bash \
   share/zsh/site-functions/_cairn share/fish/vendor_completions.d/cairn.fish
 
 # The prefix may be another one than that of the last time; nothing is built but what is installed.
 install: build/build.ninja
 	@meson configure build -Dprefix="$(abspath $(PREFIX))"
 	@ninja -C build cairn cairn.1 cairn.bash _cairn cairn.fish src/library/libcairn.so.1 src/library/libcairn.a
+	@if grep -q '^build cairn-mpi.so:' build/build.ninja; then ninja -C build cairn-mpi.so; fi
 	@meson install -C build --no-rebuild --quiet
 	@echo "installed to $(DESTDIR)$(abspath $(PREFIX))"
 
 uninstall:
 	@rm -f $(foreach file,$(INSTALLED),"$(DESTDIR)$(abspath $(PREFIX))/$(file)")
 	@rm -rf "$(DESTDIR)$(abspath $(PREFIX))/share/doc/cairn"
+	@rmdir "$(DESTDIR)$(abspath $(PREFIX))/lib/cairn" 2>/dev/null || true
 
 deb: build/build.ninja
 	@scripts/deb

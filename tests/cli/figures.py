@@ -63,12 +63,24 @@ def check_figures_of_threads(t):
     for n in [2, 4]:
         answer = t.check("--threads", str(n), "m.dve")
         p = answer["parallel"]
-        assert p["partitions"] == p["threads"] == n and p["rounds"] >= answer["levels"], p
+        assert p["partitions"] == p["threads"] == n and p["ranks"] == 0 and p["rounds"] >= answer["levels"], p
         assert abs(p["crossed_events"] / answer["events"] - (n - 1) / n) < 0.1 and p["bytes"] > p["crossed_events"], p
         assert STATES / n <= p["largest_partition"] < 1.25 * STATES / n, p
         said = t.run("check", "-v", "--threads", str(n), "m.dve").stdout
         assert f"\nthreads     {n}\nexchange    {p['crossed_events']:,} events" in said, said
         assert f"{p['critical_work']:,} of {p['work']:,} units" in said, said
+
+
+def check_figures_of_one_rank(t):
+    """No event leaves the only partition. ranks.py has several."""
+    t.file("m.dve", GRID)
+    done = t.run("check", "--mpi", "m.dve", status=None)
+    if "cairn-mpi.so" in done.stderr:
+        print("skipped: this build has no MPI")
+        return
+    p = t.check("--mpi", "m.dve")["parallel"]
+    assert (p["ranks"], p["partitions"], p["threads"], p["crossed_events"]) == (1, 1, 1, 0), p
+    assert p["largest_partition"] == STATES and "\nranks       1\n" in done.stdout, (p, done.stdout)
 
 
 def check_an_estimate_is_not_called_exact(t):

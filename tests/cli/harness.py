@@ -99,6 +99,7 @@ class Test:
         self.cairn, self.source, self.folder = cairn, source, folder
         self.started = []
         self.environment = dict(os.environ, XDG_CACHE_HOME=str(folder / "cache"), TERM="xterm", CAIRN_CPUS="1")
+        self.environment.update(OMPI_MCA_oob_tcp_if_include="lo", OMPI_MCA_btl_tcp_if_include="lo")
         self.environment.pop("NO_COLOR", None)
 
     def file(self, name, text):

@@ -8,6 +8,7 @@ it and with the nearest ones that do not: both are run. The values that it lists
 help, manual and completion know.
 """
 
+import os
 import re
 import subprocess
 import sys
@@ -27,6 +28,7 @@ RULE = re.compile(r"^- \d+\. \*\*(.+)\*\*: (.+)\.\n  Refused: `(.*)`\. Instead: 
 
 
 def main():
+    os.environ.update(OMPI_MCA_oob_tcp_if_include="lo", OMPI_MCA_btl_tcp_if_include="lo")
     cairn, source = Path(sys.argv[1]).resolve(), Path(sys.argv[2])
     page = run(cairn, "--combinations").stdout
     failed = []

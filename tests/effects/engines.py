@@ -87,6 +87,7 @@ CASES = {
     "--allow-lossy": (["--allow-lossy"], ["--move-after", "10"], MODEL),
     "--move-after": (["--move-after", "10"], [], MODEL),
     "--threads": (["--threads", "2"], ["--plan", "none"], MODEL),
+    "--mpi": (["--mpi"], ["--plan", "none"], MODEL),
     "--runs": (["--runs", "2"], ["--store", "compact:16"], MODEL),
     "--invariant": (["--invariant", "x < 9"], [], MODEL),
     "--define": (["-D", "MOST=3"], [], MODEL),
@@ -188,6 +189,7 @@ def try_one(cairn, option, engine):
 
 
 def main():
+    os.environ.update(OMPI_MCA_oob_tcp_if_include="lo", OMPI_MCA_btl_tcp_if_include="lo")
     parser = argparse.ArgumentParser()
     parser.add_argument("--cairn", required=True)
     parser.add_argument("--verbose", action="store_true")

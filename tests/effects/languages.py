@@ -95,7 +95,7 @@ CASES = [
     (["--queries", "OneSafe"], [], MODELS), (["--token-bits", "16"], LESS, MODELS), (SWEEP, SAFETY + LESS, MODELS),
     (["--order", "best:x"], SAFETY + LESS, MODELS),
 ]
-SEARCHES = """--plan --plan-after --junit --order --action-order --store --forget --max-visits --allow-lossy --move-after --runs --threads --keep-going --memory --time --checkpoint --resume
+SEARCHES = """--plan --plan-after --junit --order --action-order --store --forget --max-visits --allow-lossy --move-after --runs --threads --mpi --keep-going --memory --time --checkpoint --resume
 --max-states --max-depth --trail --json --force --no-parents --seed --quiet --stats --diagnostics --color --help --progress --self-check""".split()
 OTHERS = [(command, words) for command in ("sim", "graph", "info")
           for words in (["--define", "MOST=3"], ["--send-full", "lose"], ["--end-queues", "empty"], ["--spin"], ["--token-bits", "16"],

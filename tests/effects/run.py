@@ -150,6 +150,7 @@ def too_small(cairn, rows):
 
 
 def main():
+    os.environ.update(OMPI_MCA_oob_tcp_if_include="lo", OMPI_MCA_btl_tcp_if_include="lo")
     parser = argparse.ArgumentParser()
     parser.add_argument("--cairn", default=os.path.join(ROOT, "build", "cairn"))
     parser.add_argument("--jobs", type=int, default=2)

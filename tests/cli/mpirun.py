@@ -1,0 +1,65 @@
+"""Starts cairn under Open MPI's mpirun, with all traffic confined to the loopback interface."""
+
+import json
+import os
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+from harness import contradictions, json_complaints
+
+LOOPBACK = ["--mca", "oob_tcp_if_include", "lo", "--mca", "btl_tcp_if_include", "lo"]
+MPIRUN = ["mpirun", "-q", "--allow-run-as-root", "--oversubscribe", *LOOPBACK, "--mca", "pml", "ob1",
+          "--mca", "mtl", "^ofi,psm,psm2", "--mca", "osc", "sm", "--mca", "odls_base_sigkill_timeout", "0"]
+
+
+def skip_without_mpi():
+    cairn = Path(sys.argv[sys.argv.index("--cairn") + 1])
+    if not (cairn.parent / "cairn-mpi.so").exists() or shutil.which("mpirun") is None:
+        print("SKIPPED: there is no cairn-mpi.so or no mpirun (install openmpi-bin and libopenmpi-dev)")
+        sys.exit(77)
+
+
+def start(t, *groups, tcp=False):
+    """Each group is a number of ranks and their arguments of `check`; a Path in front replaces the program."""
+    command = [*MPIRUN, "--mca", "btl", "self,tcp" if tcp else "self,vader"]
+    for n, *words in groups:
+        program = words.pop(0) if isinstance(words[0], Path) else t.cairn
+        command += ["-np", str(n), str(program), "check", "--mpi", *words, ":"]
+    t.started.append(subprocess.Popen(command[:-1], cwd=t.folder, env=t.environment, stdin=subprocess.DEVNULL,
+                                      stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True))
+    return t.started[-1]
+
+
+def finish(process, status):
+    try:
+        out, err = process.communicate(timeout=120)
+    except subprocess.TimeoutExpired:
+        process.terminate()
+        raise
+    assert status in (None, process.returncode), f"{process.args}: status {process.returncode}\n{out[-1500:]}{err}"
+    return out, err
+
+
+def answer_of(process, status):
+    out, _ = finish(process, status)
+    wrong = json_complaints("check", out) or contradictions(json.loads(out), process.returncode)
+    assert not wrong, f"{process.args}: {wrong}"
+    return json.loads(out)
+
+
+def check(t, n, *words, status=0, tcp=False):
+    return answer_of(start(t, [n, *words, "--json", "-"], tcp=tcp), status)
+
+
+def pid_of(process, rank):
+    """The process of a rank, among the children of this mpirun."""
+    for child in Path(f"/proc/{process.pid}/task/{process.pid}/children").read_text().split():
+        if f"OMPI_COMM_WORLD_RANK={rank}".encode() in Path(f"/proc/{child}/environ").read_bytes().split(b"\0"):
+            return int(child)
+    raise ProcessLookupError(f"rank {rank} is not running")
+
+
+def signal_rank(process, rank, number):
+    os.kill(pid_of(process, rank), number)

@@ -1,0 +1,207 @@
+#!/usr/bin/env python3
+"""The command line, end to end: --mpi under a real mpirun.
+
+    ranks.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
+"""
+
+import json
+import shutil
+import signal
+import sys
+
+import mpirun
+from harness import ENDLESS, MIXED, main
+from mpirun import answer_of, check, finish, signal_rank, start
+from readiness import wait_until
+from threads import C_MODEL, FAILS, GRID, HOLDS, PLANNED, WORKERS, counts, nets
+
+# More processes than the first layout has slots for.
+SPAWNS = """byte n;
+proctype W() { end: false }
+init { end: do :: _nr_pr < 70 -> run W() :: n = 1 - n od }
+"""
+
+# A million states of 64 bytes.
+WIDE = "int pad[15];\n" + "".join(
+    f"process P{i} {{ byte n; state a; init a; trans a -> a "
+    f"{{ effect n = (n + 1) % 100, {', '.join(f'pad[{5 * i + k}] = n' for k in range(5))}; }}; }}\n"
+    for i in range(3)) + "system async;\n"
+
+STOP = ["--checkpoint", "c,0.000001", "--max-visits", "400"]
+
+
+def ranks(answer):
+    return (answer["parallel"] or {"ranks": 0})["ranks"]
+
+
+def refused(t, says, *groups):
+    out, err = finish(start(t, *groups), 2)
+    assert out == "" and err.count("error:") == 1 and says in err, (says, out, err)
+
+
+# ---- the same answers ---------------------------------------------------------------------
+
+
+def check_counts_stores_and_migration(t):
+    t.file("m.dve", GRID)
+    t.file("m.pml", WORKERS)
+    for n, tcp, words in [(2, False, ["m.dve", "--store", "tree"]), (3, True, ["m.dve", "--move-after", "50"]),
+                          (3, False, ["m.pml", "--no-deadlock", "--store", "collapse"]),
+                          (2, True, ["m.dve", "--store", "compact"]),
+                          (2, False, [t.file("m.c", C_MODEL), "-D", "FLAGS=CAIRN_THREAD_SAFE"])]:
+        answer, alone = check(t, n, *words, tcp=tcp), t.check(*words)
+        assert counts(answer) == counts(alone) and ranks(answer) == n, (words, answer)
+        assert answer["unreached"] or words[0] != "m.pml", answer
+
+
+def check_one_rank_needs_no_mpirun(t):
+    answer = t.check(t.file("m.dve", GRID), "--mpi")
+    assert counts(answer) == counts(t.check("m.dve")) and ranks(answer) == 1, answer
+
+
+def check_reduction_and_caching_equal_threads(t):
+    t.file("m.dve", GRID)
+    for words in [[t.file("m.pml", WORKERS), "--no-deadlock", "--reduce", "por"],
+                  ["m.dve", "--forget", "cache,size=900,remote=unref"], ["m.dve", "--forget", "cache,remote=pin"]]:
+        answer, threads = check(t, 3, *words), t.check(*words, "--threads", "3")
+        assert (answer["states"], answer["events"]) == (threads["states"], threads["events"]), (answer, threads)
+
+
+def check_one_report_and_one_trail(t):
+    t.file("m.dve", GRID)
+    words = ["m.dve", "--invariant", "n0 + n1 + n2 < 25", "--plan", "none"]
+    out, err = finish(start(t, [3, *words, "--json", "out.json"], tcp=True), 1)
+    assert out.count("initial state") == out.count("\nranks       3\n") == 1 and err == "" and "\033" not in out, (out, err)
+    assert t.files() == ["m.dve", "m.trail", "out.json"], t.files()
+    assert json.loads((t.folder / "out.json").read_text())["error"]["length"] == 25
+    t.run("trail", "m.dve", "m.trail")
+
+
+def check_liveness_and_the_plan(t):
+    t.file("m.dve", GRID)
+    answer = check(t, 3, "m.dve", "--ltl", FAILS, "--plan", "none", "--trail", "t", status=1)
+    assert answer["error"]["cycle_start"] is not None and ranks(answer) == 3, answer
+    t.run("trail", "m.dve", "t")
+    answer = check(t, 3, t.file("m.pml", WORKERS), *PLANNED, "--reduce", "por", "--trail", "t", status=1)
+    assert ranks(answer) == 3, answer
+    t.run("trail", "m.pml", "t")
+    for plan in [PLANNED, ["--plan", "none", "--plan-after", "20"]]:  # with turns in the pauses
+        answer = check(t, 2, "m.dve", "--ltl", HOLDS, "--ltl", "[]<>(n1 == 3) -> []<>(n1 > 2)", *plan, tcp=True)
+        assert ranks(answer) == 2 and answer["order"] == "bfs", answer
+
+
+def check_queries(t):
+    for net in nets(t):
+        words = [net, "--queries", net.replace(".pnml", ".xml"), "--queries", "QuasiLiveness"]
+        assert check(t, 3, *words)["queries"] == t.check(*words)["queries"]
+
+
+def check_more_process_slots(t):
+    words = [t.file("m.pml", SPAWNS), "--plan", "none"]
+    answer = check(t, 2, *words)
+    assert counts(answer) == counts(t.check(*words)) and answer["totals"]["searches"] > 1, answer
+
+
+# ---- limits and faults --------------------------------------------------------------------
+
+
+def check_limits(t):
+    t.file("m.dve", ENDLESS)
+    for words in [["--max-states", "5000"], ["--time", "0.05"]]:
+        assert check(t, 2, "m.dve", *words, status=3)["limit"] == t.check("m.dve", *words, status=3)["limit"]
+
+
+def check_interrupts_and_a_killed_rank(t):
+    words = [2, t.file("m.dve", ENDLESS), "--json", "-", "--checkpoint"]
+    for file, stop in [("a", lambda p: signal_rank(p, 1, signal.SIGINT)), ("b", lambda p: p.send_signal(signal.SIGUSR1))]:
+        process = start(t, [*words, file + ",0.02"])
+        wait_until(process, (t.folder / file).exists)
+        stop(process)
+        out, err = finish(process, 3)
+        assert "interrupt" in json.loads(out)["limit"] and "\nmpirun -np 2 " in err, (out, err)
+    process = start(t, [*words, "c,0.02"])
+    wait_until(process, (t.folder / "c").exists)
+    signal_rank(process, 1, signal.SIGKILL)
+    out, _ = finish(process, None)
+    assert process.returncode not in (0, 1) and "verified" not in out, out
+    assert "time" in check(t, 2, "m.dve", "--resume", "c", "--time", "0.05", status=3)["limit"]
+
+
+def check_memory(t):
+    if t.is_sanitized():
+        print("skipped: a sanitizer's own memory exceeds these budgets")
+        return
+    words = [t.file("m.dve", MIXED), "--store", "full", "--json", "-", "--memory"]
+    for first, second in [("1G", "40M"), ("40M", "1G")]:
+        assert "memory" in answer_of(start(t, [1, *words, first], [1, *words, second]), 3)["limit"]
+    words = [t.file("wide.dve", WIDE), "--store", "full", "--memory", "44M"]
+    assert "memory" in check(t, 1, *words, status=3)["limit"]
+    answer = check(t, 4, *words)
+    assert (answer["verdict"], answer["states"]["stored"]) == ("verified", 100 ** 3), answer
+
+
+def check_ranks_must_agree(t):
+    t.file("m.pml", '#include "n.h"\nactive proctype P() { byte x = N }\n')
+    t.file("n.h", "#define N 1\n")
+    (t.folder / "other").mkdir()
+    shutil.copy(t.folder / "m.pml", t.folder / "other")
+    t.file("other/n.h", "#define N 2\n")
+    refused(t, "rank 2: its model differs", [2, "m.pml"], [1, "other/m.pml"])
+    refused(t, "rank 1: its options differ", [1, "m.pml", "--max-states", "9"], [2, "m.pml", "--max-states", "8"])
+    refused(t, "rank 1: none.pml", [1, "m.pml"], [1, "none.pml"])
+    refused(t, "none.pml", [1, "none.pml"], [1, "m.pml"])
+    refused(t, "--nonsense", [2, "m.pml", "--nonsense"])
+
+
+def check_the_module_and_the_build(t):
+    t.file("m.dve", GRID)
+    for folder in ["bin", "lib/cairn"]:
+        (t.folder / folder).mkdir(parents=True)
+    built, t.cairn = t.cairn, shutil.copy(t.cairn, t.folder / "bin")
+    t.error("check", "m.dve", "--mpi", says="openmpi-bin and libopenmpi-dev")
+    for words in [["--order", "dfs"], ["--store", "comback"], ["--reduce", "edge-lean"], ["--forget", "in-degree"],
+                  ["--self-check"], ["--threads", "2"], ["--store", "compact", "--runs", "2"]]:
+        assert "libopenmpi" not in t.error("check", "m.dve", "--mpi", *words, says="--mpi").stderr
+    t.error("check", "m.dve", "m.dve", "--mpi", says="one model")
+    shutil.copy(built + "-mpi.so", t.folder / "lib/cairn")
+    with open(t.cairn, "ab") as program:
+        program.write(b"\0")
+    t.cairn = built
+    refused(t, "rank 1: its build", [1, "m.dve"], [1, t.folder / "bin/cairn", "m.dve"])
+
+
+# ---- checkpoints --------------------------------------------------------------------------
+
+
+def check_checkpoints(t):
+    t.file("m.dve", GRID)
+    check(t, 2, "m.dve", "--store", "tree", *STOP, status=3)
+    old = next(t.folder.glob("c.*.rank1")).read_bytes()
+    check(t, 2, "m.dve", "--resume", "c", "--checkpoint", "c,0.000001", "--max-visits", "700", status=3)
+    _, part = sorted(t.folder.glob("c.*"))
+    assert counts(check(t, 2, "m.dve", "--resume", "c", tcp=True)) == counts(t.check("m.dve"))
+    refused(t, "written by 2 ranks", [3, "m.dve", "--resume", "c"])
+    t.error("check", "m.dve", "--resume", "c", says="mpirun -np 2")
+    t.error("check", "m.dve", "--resume", part.name, says="part of one rank")
+    whole = part.read_bytes()
+    for content, says in [(old, "another checkpoint"), (whole[:-1], "truncated"), (None, "cannot be read")]:
+        part.unlink()
+        if content is not None:
+            part.write_bytes(content)
+        refused(t, says, [2, "m.dve", "--resume", "c"])
+    t.run("check", "m.dve", *STOP, status=3)
+    refused(t, "without --mpi", [2, "m.dve", "--resume", "c"])
+
+
+def check_a_first_stage_is_saved_and_an_old_set_is_kept(t):
+    words = [t.file("m.dve", ENDLESS), "--checkpoint", "c", "--time", "0.05"]
+    check(t, 2, *words, "--plan", "auto", "--plan-after", "1000000000", status=3)
+    assert len(list(t.folder.glob("c.*.rank*"))) == 1, t.files()
+    check(t, 2, *words, status=3)
+    assert len(list(t.folder.glob("c.*.rank*"))) == 3, t.files()
+    assert check(t, 2, "m.dve", "--resume", "c.1", "--time", "0.05", status=3)["parallel"] is None
+
+
+if __name__ == "__main__":
+    mpirun.skip_without_mpi()
+    sys.exit(main(globals()))
