@@ -60,8 +60,9 @@ cairn = executable('cairn', 'src/cli/main.c', c_args: version_flag, include_dire
 
 # --mpi loads this module, so the program itself needs no MPI.
 mpi = dependency('mpi', language: 'c', required: false, include_type: 'system')
+modules = []
 if mpi.found()
-  shared_module('cairn-mpi', 'src/transport/mpi.c', name_prefix: '', include_directories: include,
+  modules += shared_module('cairn-mpi', 'src/transport/mpi.c', name_prefix: '', include_directories: include,
     dependencies: mpi, install: true, install_dir: 'lib/cairn')
 endif
 

@@ -42,10 +42,7 @@ static const char *ranks_refusal(const struct driver *d) {
   if (d->plan.ranks != NULL)
     return d->plan.ranks->n > SEARCH_MOST_PARTITIONS ? "--mpi is for at most 65,536 ranks"
                                                      : NULL;
-  if (!d->plan.o->value[OPTION_MPI].given)
-    return NULL;
-  return d->no_ranks != NULL ? d->no_ranks
-                             : "--mpi is for the command line; the library has --threads";
+  return d->plan.o->value[OPTION_MPI].given ? d->no_ranks : NULL;
 }
 
 static bool reserve_for_ranks(struct driver *d) {

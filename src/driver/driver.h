@@ -21,7 +21,7 @@ struct driver_request {
   /* For --mpi. In ranks other than 0, driver_run() serves until rank 0 sends CLUSTER_DISMISS
    * (cluster.h), and has no result. */
   struct ranks *ranks;
-  const char *no_ranks; /* why there are none; NULL: the client does not offer them */
+  const char *no_ranks; /* why there are none, if the options have --mpi */
 };
 
 struct driver_result {

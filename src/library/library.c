@@ -165,6 +165,8 @@ static bool make_line(const struct cairn *c, const char *model, struct line *lin
 /* Of what the command line has, but a program has no use for. */
 static bool is_for_terminals(struct cairn *c, const struct options *o) {
   const char *json = o->value[OPTION_JSON].text;
+  if (o->value[OPTION_MPI].given)
+    return library_fail(c, "--mpi is for the command line; the library has --threads");
   if (json == NULL || strcmp(json, "-") != 0)
     return o->wants_help &&
            library_fail(c, "help is for the command line: see `cairn check --help`");

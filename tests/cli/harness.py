@@ -23,6 +23,7 @@ from pathlib import Path
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 import schema  # noqa: E402
 from figures import complaints as contradictions, is_sanitized  # noqa: E402
+from loopback import confined  # noqa: E402
 
 LOCKS = """byte x;
 process P { byte y = 5; state a, b; init a; trans a -> b { effect x = x + 1; }; }
@@ -99,7 +100,7 @@ class Test:
         self.cairn, self.source, self.folder = cairn, source, folder
         self.started = []
         self.environment = dict(os.environ, XDG_CACHE_HOME=str(folder / "cache"), TERM="xterm", CAIRN_CPUS="1")
-        self.environment.update(OMPI_MCA_oob_tcp_if_include="lo", OMPI_MCA_btl_tcp_if_include="lo")
+        self.environment.update(confined(folder / "cache"))
         self.environment.pop("NO_COLOR", None)
 
     def file(self, name, text):

@@ -49,7 +49,7 @@ def check_counts_stores_and_migration(t):
                           (3, False, ["m.pml", "--no-deadlock", "--store", "collapse"]),
                           (2, True, ["m.dve", "--store", "compact"]),
                           (2, False, [t.file("m.c", C_MODEL), "-D", "FLAGS=CAIRN_THREAD_SAFE"])]:
-        answer, alone = check(t, n, *words, tcp=tcp), t.check(*words)
+        answer, alone = check(t, n, *words, status=None, tcp=tcp), t.check(*words, status=None)
         assert counts(answer) == counts(alone) and ranks(answer) == n, (words, answer)
         assert answer["unreached"] or words[0] != "m.pml", answer
 
@@ -71,7 +71,8 @@ def check_one_report_and_one_trail(t):
     t.file("m.dve", GRID)
     words = ["m.dve", "--invariant", "n0 + n1 + n2 < 25", "--plan", "none"]
     out, err = finish(start(t, [3, *words, "--json", "out.json"], tcp=True), 1)
-    assert out.count("initial state") == out.count("\nranks       3\n") == 1 and err == "" and "\033" not in out, (out, err)
+    assert out.count("initial state") == out.count("\nranks       3\n") == 1, out
+    assert err == "" and "\033" not in out, (out, err)
     assert t.files() == ["m.dve", "m.trail", "out.json"], t.files()
     assert json.loads((t.folder / "out.json").read_text())["error"]["length"] == 25
     t.run("trail", "m.dve", "m.trail")
@@ -113,7 +114,8 @@ def check_limits(t):
 
 def check_interrupts_and_a_killed_rank(t):
     words = [2, t.file("m.dve", ENDLESS), "--json", "-", "--checkpoint"]
-    for file, stop in [("a", lambda p: signal_rank(p, 1, signal.SIGINT)), ("b", lambda p: p.send_signal(signal.SIGUSR1))]:
+    for file, stop in [("a", lambda p: signal_rank(p, 1, signal.SIGINT)),
+                       ("b", lambda p: p.send_signal(signal.SIGUSR1))]:
         process = start(t, [*words, file + ",0.02"])
         wait_until(process, (t.folder / file).exists)
         stop(process)

@@ -15,6 +15,9 @@ import sys
 import tempfile
 from pathlib import Path
 
+sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+from loopback import confined  # noqa: E402
+
 MODEL = """byte x;
 process P { state a; init a; trans a -> a { effect x = (x + 1) % 5; }; }
 process Q { byte y; state a; init a; trans a -> a { guard y < 3; effect y = y + 1; }; }
@@ -28,7 +31,6 @@ RULE = re.compile(r"^- \d+\. \*\*(.+)\*\*: (.+)\.\n  Refused: `(.*)`\. Instead: 
 
 
 def main():
-    os.environ.update(OMPI_MCA_oob_tcp_if_include="lo", OMPI_MCA_btl_tcp_if_include="lo")
     cairn, source = Path(sys.argv[1]).resolve(), Path(sys.argv[2])
     page = run(cairn, "--combinations").stdout
     failed = []
@@ -51,6 +53,7 @@ def main():
     check("although every two" not in page, "a combination is refused that no pair explains")
     check(" no |" not in page, "a pair is refused without a reason")
     with tempfile.TemporaryDirectory() as folder:
+        os.environ.update(confined(folder))
         (Path(folder) / "m.dve").write_text(MODEL)
         (Path(folder) / "m.pml").write_text(PROMELA)
         (Path(folder) / "c.pml").write_text(EMBEDDED)

@@ -17,6 +17,9 @@ import subprocess
 import sys
 import tempfile
 
+sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+from loopback import confined  # noqa: E402
+
 MODEL = """
 #ifndef MOST
 #define MOST 2
@@ -154,7 +157,7 @@ def ask(cairn, words, model, name="m.pml", command="check"):
             f.write(model)
         extra = [] if "--json" in words or command != "check" else ["--json", "answer.json"]
         done = subprocess.run([cairn, command, *words, *extra, name], cwd=folder, capture_output=True, text=True, timeout=120,
-                              env={**os.environ, "XDG_CACHE_HOME": cache})
+                              env={**os.environ, "XDG_CACHE_HOME": cache, **confined(cache)})
         files = sorted(os.listdir(folder))
         answer = None
         if "answer.json" in files:
@@ -189,7 +192,6 @@ def try_one(cairn, option, engine):
 
 
 def main():
-    os.environ.update(OMPI_MCA_oob_tcp_if_include="lo", OMPI_MCA_btl_tcp_if_include="lo")
     parser = argparse.ArgumentParser()
     parser.add_argument("--cairn", required=True)
     parser.add_argument("--verbose", action="store_true")

@@ -27,6 +27,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.dirname(os.path.dirname(HERE))
 sys.path.insert(0, os.path.dirname(HERE))
 import figures  # noqa: E402
+from loopback import confined  # noqa: E402
 
 RELATIONS = {"<": operator.lt, ">": operator.gt, "=": operator.eq, "!=": operator.ne,
              "<=": operator.le, ">=": operator.ge}
@@ -150,7 +151,6 @@ def too_small(cairn, rows):
 
 
 def main():
-    os.environ.update(OMPI_MCA_oob_tcp_if_include="lo", OMPI_MCA_btl_tcp_if_include="lo")
     parser = argparse.ArgumentParser()
     parser.add_argument("--cairn", default=os.path.join(ROOT, "build", "cairn"))
     parser.add_argument("--jobs", type=int, default=2)
@@ -163,6 +163,7 @@ def main():
     rows = [r for r in rows if r not in left_out]
     with tempfile.TemporaryDirectory() as cache, concurrent.futures.ThreadPoolExecutor(args.jobs) as pool:
         os.environ["XDG_CACHE_HOME"] = cache  # no test reads or leaves anything in the user's
+        os.environ.update(confined(cache))
         asked = {run: None for row in rows for run in row.runs()}
         answers = {run: pool.submit(ask, cairn, run) for run in asked}
         for row in rows:

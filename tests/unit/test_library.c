@@ -121,6 +121,8 @@ static void test_mistakes(void **state) {
   assert_int_equal(cairn_set(c, "--store", "tree"), -1);
   assert_int_equal(cairn_set(c, "help", NULL), -1);
   assert_int_equal(cairn_set(c, "json", "-"), -1);
+  assert_int_equal(cairn_set(c, "mpi", NULL), -1);
+  assert_non_null(strstr(cairn_error(c), "for the command line"));
   assert_int_equal(cairn_set(c, "max-states", "many"), -1);
   assert_int_equal(cairn_set(c, "max-states", "5"), 0);
   assert_string_equal(cairn_error(c), "");
