@@ -66,8 +66,9 @@ static uint64_t hash_program(void) {
 /* Time, memory, the compiler and output may differ. */
 static uint64_t hash_options(const struct loaded *l) {
   const struct option_value *v = l->o->value;
+  const char *file = v[OPTION_CHECKPOINT].text;
   const uint64_t more[] = {v[OPTION_MAX_STATES].number, v[OPTION_MAX_VISITS].number,
-                           v[OPTION_CHECKPOINT].given, v[OPTION_RESUME].given};
+                           file == NULL ? 0 : XXH3_64bits(file, strlen(file)), v[OPTION_RESUME].given};
   const char *text = settings_text(l->o, l->arena);
   return XXH3_64bits_withSeed(text, strlen(text), XXH3_64bits(more, sizeof more));
 }

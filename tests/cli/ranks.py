@@ -151,6 +151,7 @@ def check_ranks_must_agree(t):
     refused(t, "rank 2: its model differs", [2, "m.pml"], [1, "other/m.pml"])
     refused(t, "rank 1: its options differ", [1, "m.pml", "--max-states", "9"], [2, "m.pml", "--max-states", "8"])
     refused(t, "rank 1: none.pml", [1, "m.pml"], [1, "none.pml"])
+    refused(t, "its options differ", [1, "m.pml", "--checkpoint", "c"], [1, "m.pml", "--checkpoint", "other/c"])
     refused(t, "none.pml", [1, "none.pml"], [1, "m.pml"])
     refused(t, "--nonsense", [2, "m.pml", "--nonsense"])
 
