@@ -32,7 +32,7 @@ from typing import Any
 import public
 
 LARGE = ("at.4", "bopdp.5", "elevator2.3", "iprotocol.4", "lifts.7", "lup.4", "needham.4", "rether.6", "train-gate.6")
-HUGE = ("at.5", "szymanski.5", "frogs.5")
+HUGE = ("at.5", "szymanski.5", "lamport.7")
 PROMELA = ("at.4", "iprotocol.4", "elevator2.3", "szymanski.4")
 CACHED = ("at.2", "bakery.4", "bopdp.2", "firewire_tree.4", "gear.2", "iprotocol.2", "lamport_nonatomic.3",
           "needham.3", "peterson.3", "plc.2")

@@ -164,6 +164,10 @@ static void choose_methods(struct job *job, const struct job_request *request,
   search->stop_compiler = stop_compiler;
   search->context = job;
   search->pause = request->pause;
+  /* One thread may still stay exact, so it is left to that search to give up states. */
+  if (request->partitions > 0 && plan->threads.is_automatic &&
+      !checkpoint_is_pending(job->checkpoint))
+    search->store.allow_lossy = false;
   if (a->stage != PLAN_FIRST && job_reduces(job, request->task)) {
     const struct loaded *l = a->variant->loaded;
     search->reduce.automatic = true;

@@ -112,8 +112,9 @@ static const char *too_many(const struct plan *p, const struct claim *claim) {
 static void choose_order(struct plan *p, const struct engine *engine) {
   if (p->o->value[OPTION_ORDER].given)
     return;
-  const bool varies =
-      p->threads.is_swarm && engine == NULL && !p->o->value[OPTION_NO_PARENTS].given;
+  const bool varies = p->threads.is_swarm && engine == NULL &&
+                      !p->o->value[OPTION_NO_PARENTS].given &&
+                      !p->o->value[OPTION_MAX_DEPTH].given;
   p->search.order.kind = varies ? frontier_by_name("dfs") : methods_order(engine);
   p->order = p->search.order.kind->name;
 }

@@ -16,6 +16,8 @@
 
 enum { MARKS = 64, APART = 128 /* bytes between blocks, so that they share no cache line */ };
 
+static const uint64_t LEAST_SHARE = UINT64_C(4) << 20; /* of the budget, for a run */
+
 struct member {
   struct swarm *swarm;
   struct budget *share;
@@ -44,8 +46,9 @@ bool swarm_is_ended_by(const struct search_result *r) {
 /* A table of a given size leaves a fifth of its share to the open states. */
 uint32_t swarm_width(const struct search_options *options, const struct budget *budget,
                      uint32_t threads) {
-  const uint64_t needed = options->store.size + options->store.size / 4;
-  const uint64_t fit = needed == 0 ? threads : budget_left_nominal(budget) / needed;
+  const uint64_t table = options->store.size + options->store.size / 4;
+  const uint64_t fit =
+      budget_left_nominal(budget) / (table > LEAST_SHARE ? table : LEAST_SHARE);
   return fit < 1 ? 1 : fit < threads ? (uint32_t)fit : threads;
 }
 

@@ -66,7 +66,8 @@ static bool forget_value(uint32_t i, struct seams_value *v) {
     return false;
   plain(v, kind->name, kind->summary);
   if (!(kind->traits & FORGET_ONCE)) {
-    snprintf(v->form, sizeof v->form, "%s[:STRATEGY][,size=N]", kind->name);
+    snprintf(v->form, sizeof v->form, "%s[:STRATEGY][,size=N]%s", kind->name,
+             kind->traits & FORGET_CLASSES ? "" : "[,remote=pin]");
   } else if (kind->traits & FORGET_DROPS) {
     snprintf(v->form, sizeof v->form, "%s[:pilot[=N]][,size=N]", kind->name);
     snprintf(v->argument, sizeof v->argument,

@@ -124,8 +124,10 @@ static void advise_on_memory(const struct outcome *run, struct advice *a) {
   add_option(a, keeps_all,
              is_auto || rules_can_forget(r->store) ? "--forget cache"
                                                    : "--forget cache --store tree");
+  add_option(a, r->parallel.partitions > 1 && r->parallel.ranks == 0, "fewer --threads");
+  add_option(a, r->parallel.ranks > 0, "more ranks");
   add_option(a, true, "more --memory");
-  add_option(a, exact && keeps_all,
+  add_option(a, exact && keeps_all && !run->search->store.allow_lossy,
              is_auto ? "--allow-lossy, which may miss states"
                      : "--store auto --allow-lossy, which may miss states");
   if (run->plan != NULL && run->plan->reductions != 0 && (keeps_all || r->n_estimates > 0))

@@ -73,6 +73,7 @@ struct search {
   uint32_t store_bits;              /* opaque bits per state */
   bool store_has_marks;             /* those bits are the queue proviso's enum onward_mark */
   struct store_config store_config; /* what it was opened with, numbers only */
+  struct store_halves *halves;      /* NULL: no store of this search keeps pairs */
   bool resumes_tree; /* it was made when the search was saved that goes on here */
   struct search_moving moving;
 
@@ -384,6 +385,8 @@ bool search_finish_copy(struct search *);
 
 /* move/sample.c */
 
+/* Makes room for search.halves, if it may be needed. False: there is no memory. */
+bool search_open_halves(struct search *);
 /* Some reachable states, at most `most`, a power of two. False: there is no memory. */
 bool search_open_sample(struct search *, uint32_t most, struct ts_batch *, size_t *bytes);
 void search_close_sample(struct search *, struct ts_batch *, size_t bytes);

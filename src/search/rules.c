@@ -411,6 +411,13 @@ const struct rule rules[] = {
      "use --store {stores with bits}, or --cycles ndfs",
      "--ltl []<>x==0 --cycles scc --store compact",
      "--ltl []<>x==0 --cycles ndfs --store compact", false},
+    {"threads, numbers", threads_without_numbers,
+     "{threads|ranks} check liveness by OWCTY, which needs a store that numbers its states, "
+     "and "
+     "--store {store} does not",
+     "use --store auto, full or collapse, or {--threads 1|leave out --mpi}",
+     "--threads 2 --ltl []<>x==0 --cycles owcty --store tree",
+     "--threads 2 --ltl []<>x==0 --cycles owcty --store collapse", false},
     {"cycles, states", cycles_without_states,
      "--cycles {cycles} expands stored states again, and --store {store} cannot retrieve them",
      "use --store {stores that give back}", "--ltl []<>x==0 --cycles owcty --store automaton",

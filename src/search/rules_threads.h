@@ -45,6 +45,11 @@ static inline bool threads_and_whole_store(const struct rules_case *c) {
   return is_partitioned(c) && !rules_splits(c->search->store.kind);
 }
 
+static inline bool threads_without_numbers(const struct rules_case *c) {
+  return is_partitioned(c) && (engine_needs(c) & ENGINE_NUMBERS) &&
+         !rules_numbers(c->search->store.kind);
+}
+
 static inline bool threads_and_leaning(const struct rules_case *c) {
   return is_partitioned(c) && rules_leaning(&c->search->reduce) != NULL;
 }

@@ -41,12 +41,23 @@ void search_pass_moves(struct search_result *result, struct sink *sink) {
   }
 }
 
+static void pass_halves(struct search *s, struct sink *sink) {
+  if (s->halves == NULL) {
+    sink_refuse(sink, "was written for another store");
+    return;
+  }
+  sink_pass(sink, s->halves, store_halves_bytes(s->shape));
+  s->halves->is_fixed |= sink_is_read(sink);
+}
+
 /* Optional parts of a saved search. Format 14 has only the first. */
-enum { SAVED_TREE = 1, SAVED_MARKS = 2 };
+enum { SAVED_TREE = 1, SAVED_MARKS = 2, SAVED_HALVES = 4 };
 
 bool search_pass_head(struct search *s, struct sink *sink) {
   struct store_config *config = &s->store_config;
   uint8_t parts = (tree_is_made(s) ? SAVED_TREE : 0) | (s->store_has_marks ? SAVED_MARKS : 0);
+  if (s->halves != NULL && (s->halves->is_fixed || (s->store_kind->has & STORE_PAIRS)))
+    parts |= SAVED_HALVES;
   sink_section(sink, "search");
   pass_store_kind(&s->store_kind, sink);
   sink_pass(sink, &config->parameter, sizeof config->parameter);
@@ -59,6 +70,8 @@ bool search_pass_head(struct search *s, struct sink *sink) {
   sink_pass(sink, &parts, sizeof parts);
   s->resumes_tree = (parts & SAVED_TREE) && sink_is_read(sink);
   s->store_has_marks = (parts & SAVED_MARKS) != 0;
+  if (parts & SAVED_HALVES)
+    pass_halves(s, sink);
   search_pass_moves(s->result, sink);
   return sink_is_fine(sink);
 }

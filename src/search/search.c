@@ -58,7 +58,7 @@ bool search_open_parts(struct search *s) {
   struct worker *w = s->worker;
   const struct engine *engine = w->engine;
   struct sink *resume = s->options->checkpoint.resume;
-  if (!search_open_notes(s->result, s->shape) ||
+  if (!search_open_notes(s->result, s->shape) || !search_open_halves(s) ||
       (resume != NULL && !search_pass_head(s, resume)))
     return false;
   s->hash = hash_open(s->shape, s->options->seed, s->budget);
@@ -111,6 +111,7 @@ void search_close_parts(struct search *s) {
   reducer_close(&w->reducer, s->budget);
   tree_close(s);
   close_store(s);
+  budget_free(s->budget, BUDGET_OTHER, s->halves, store_halves_bytes(s->shape));
   if (s->hash != NULL)
     hash_close(s->hash);
 }

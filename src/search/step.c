@@ -164,6 +164,7 @@ static STEP_APART bool look_deeper(struct worker *w, struct open *open) {
   struct rows *rows = open->into;
   uint32_t from = rows->batch.n;
   bool begins = open_begins(open), more = fire(w, open, &open->cursor);
+  w->reducer.how = CHOOSE_NOT;
   if (rows->batch.n > from && leads_on(w, open, from)) {
     search_limit(w->search, SEARCH_MAX_DEPTH);
     rows->batch.n = from;

@@ -38,7 +38,8 @@ enum store_has {
   STORE_REBUILDS = 1024,    /* finds most states again by firing the events that led to them */
   STORE_PATCHES = 2048,     /* is faster for long rows that have parents */
   STORE_LISTS = 4096,       /* lists its refs; states with close refs are alike */
-  STORE_IN_TREE = 8192      /* makes the nodes of the search's tree: search/tree/rebuilt.h */
+  STORE_IN_TREE = 8192,     /* makes the nodes of the search's tree: search/tree/rebuilt.h */
+  STORE_PAIRS = 16384       /* uses store_config.halves */
 };
 
 /* What a store does that rebuilds states; see comback.c. */
@@ -60,6 +61,19 @@ struct store_rebuild {
   uint32_t variants; /* of enum store_variants */
 };
 
+/* Where a store that keeps pairs cuts states in two. That is chosen from a sample, whose size
+ * depends on free memory, so it has to be kept for a store that is to be loaded again. */
+struct store_halves {
+  uint32_t middle; /* bits of the first half; 0: nothing was chosen */
+  uint16_t has_front;
+  uint16_t is_fixed; /* open() takes it as it is; else it overwrites it */
+  uint64_t front[];  /* a row: the bits that belong to the first half */
+};
+
+static inline size_t store_halves_bytes(const struct ts_shape *shape) {
+  return sizeof(struct store_halves) + ts_stride(shape);
+}
+
 struct store_config {
   const struct ts_shape *shape;
   struct budget *budget;
@@ -75,6 +89,7 @@ struct store_config {
   uint64_t room;   /* bytes that it may hope for, for those and more; 0: not known */
   const struct ts_batch *sample; /* some states of the model, read by open() only, for kinds
                                   * that fit themselves to what varies; or NULL */
+  struct store_halves *halves;   /* for STORE_PAIRS, or NULL */
   const struct ts *ts; /* for STORE_REBUILDS: fires the events of rows again. NULL: it is not
                         * known, and all states are kept whole */
   const struct hash *hash; /* by which rows are hashed. NULL: it is not known, and ways back say

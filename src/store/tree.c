@@ -414,7 +414,7 @@ const struct store_kind store_tree = {
     .name = "tree",
     .summary = "tree compression: states share their common parts; exact",
     .has = STORE_EXACT | STORE_HANDLES | STORE_GETS | STORE_REMOVES | STORE_KEEPS_BITS |
-           STORE_DRAINS | STORE_LISTS | STORE_SAVES,
+           STORE_DRAINS | STORE_LISTS | STORE_SAVES | STORE_PAIRS,
     .samples = 1 << 14,
     .open = tree_open,
     .close = tree_close,

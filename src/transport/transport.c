@@ -19,7 +19,7 @@ bool transport_open(struct transport *t, uint32_t n, uint32_t threads, struct ra
   return t->pool != NULL;
 }
 
-uint64_t transport_n_boxes(const struct transport *t) {
+static uint64_t n_boxes(const struct transport *t) {
   return (uint64_t)(t->ranks == NULL ? 2 : 3) * t->n_local * t->n;
 }
 
@@ -29,7 +29,7 @@ static size_t box_bytes(const struct transport *t) {
 
 bool transport_make_boxes(struct transport *t, size_t room) {
   t->room = room;
-  const size_t bytes = transport_n_boxes(t) * box_bytes(t);
+  const size_t bytes = n_boxes(t) * box_bytes(t);
   t->boxes = budget_map(t->budget, BUDGET_OPEN, bytes, false);
   return t->boxes != NULL;
 }
@@ -38,7 +38,7 @@ void transport_close(struct transport *t) {
   if (t->ranks != NULL)
     t->ranks->finish(t->ranks);
   if (t->boxes != NULL)
-    budget_unmap(t->budget, BUDGET_OPEN, t->boxes, transport_n_boxes(t) * box_bytes(t));
+    budget_unmap(t->budget, BUDGET_OPEN, t->boxes, n_boxes(t) * box_bytes(t));
   pool_close(t->pool);
   t->boxes = NULL;
   t->pool = NULL;

@@ -35,8 +35,6 @@ struct transport {
  * exhausted; transport_merge() and transport_close() work even then. */
 bool transport_open(struct transport *, uint32_t n, uint32_t threads, struct ranks *,
                     struct budget *);
-/* The number of boxes that a process holds. */
-uint64_t transport_n_boxes(const struct transport *);
 /* Makes empty boxes. `room` must be the same in all ranks. False if the budget is exhausted. */
 bool transport_make_boxes(struct transport *, size_t room);
 void transport_close(struct transport *);

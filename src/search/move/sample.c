@@ -171,6 +171,14 @@ bool search_open_sample(struct search *s, uint32_t most, struct ts_batch *rows, 
   return true;
 }
 
+bool search_open_halves(struct search *s) {
+  const struct search_store_options *store = &s->options->store;
+  if (s->halves != NULL || (!store->moves && !(store->kind->has & STORE_PAIRS)))
+    return true;
+  s->halves = budget_alloc(s->budget, BUDGET_OTHER, store_halves_bytes(s->shape));
+  return s->halves != NULL;
+}
+
 bool search_open_store(struct worker *w, const struct store_kind *kind,
                        const struct store_config *asked, struct store **opened,
                        struct store_work **work) {
@@ -184,7 +192,10 @@ bool search_open_store(struct worker *w, const struct store_kind *kind,
   config.bits = kind->has & STORE_KEEPS_BITS ? s->store_bits : 0;
   config.ts = s->ts;
   config.hash = s->hash;
-  bool sampled = kind->samples > 0 && search_open_sample(s, kind->samples, &sample, &bytes);
+  config.halves = s->halves;
+  const bool is_cut = (kind->has & STORE_PAIRS) && s->halves != NULL && s->halves->is_fixed;
+  bool sampled =
+      kind->samples > 0 && !is_cut && search_open_sample(s, kind->samples, &sample, &bytes);
   if (sampled)
     config.sample = &sample;
   *opened = kind->open(&config);

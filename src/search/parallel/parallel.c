@@ -100,9 +100,26 @@ static bool open_tables(struct team *t) {
   return true;
 }
 
+/* All partitions cut states alike, as chosen while the memory for a good sample is there. */
+static bool choose_halves(struct team *t) {
+  const struct store_kind *pairs = store_by_name("tree");
+  struct store *store;
+  struct store_work *work;
+  if (!search_open_halves(&t->whole))
+    return false;
+  if (t->whole.halves == NULL)
+    return true;
+  if (!search_open_store(&t->worker, pairs, &(struct store_config){0}, &store, &work))
+    return false;
+  pairs->end(work);
+  pairs->close(store);
+  t->whole.halves->is_fixed = true;
+  return true;
+}
+
 static bool open_partitions(struct team *t) {
   struct sink *resume = t->whole.options->checkpoint.resume;
-  if ((resume != NULL && !pass_whole(t, resume)) ||
+  if (!(resume != NULL ? pass_whole(t, resume) : choose_halves(t)) ||
       !transport_make_boxes(&t->transport, t->at.room))
     return false;
   const uint64_t left = memory_left(t->whole.budget);

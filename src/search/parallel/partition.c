@@ -142,6 +142,11 @@ static bool open_search(struct partition *p) {
   p->search.began = t->whole.began;
   w->owns = owns;
   w->engine = t->finds_cycles ? &engine_partition : w->engine;
+  if (t->whole.halves != NULL) {
+    if (!search_open_halves(&p->search))
+      return false;
+    memcpy(p->search.halves, t->whole.halves, store_halves_bytes(p->search.shape));
+  }
   if (!search_open_parts(&p->search) || !open_rows(p))
     return false;
   way_close(&p->search);

@@ -9,6 +9,7 @@
 #include "search/tree/tree.h"
 
 #include "base/array.h"
+#include "base/clock.h"
 
 /* ---- storing --------------------------------------------------------------------------- */
 
@@ -84,6 +85,7 @@ static void take(struct partition *p) {
     waiting_answer(p);
   if (t->finds_cycles && !note_targets(p))
     search_limit(s, SEARCH_MEMORY);
+  tree_look(w);
   if (w->figures.stored >= s->moving.look && !s->stop)
     search_move_if_due(s);
 }
@@ -190,6 +192,11 @@ static bool goes_on(const struct partition *p) {
   return !p->search.stop && !search_is_decided(&p->search);
 }
 
+/* A round that is cut short changes the search, so that is the last resort for a checkpoint. */
+static bool is_late(const struct worker *w) {
+  return w->clock.ending != SEARCH_NO_LIMIT && clock_now() + 1 >= w->clock.ends_by;
+}
+
 /* The number of the first state that is not to be expanded in this round. */
 static uint64_t round_end(const struct partition *p) {
   const struct team *t = p->team;
@@ -208,15 +215,12 @@ static bool fire_batch(struct partition *p, uint64_t end) {
     fire_rest(p, &open, node);
   if (window > 0 && end > p->at.oldest + window)
     end = p->at.oldest + window;
-  /* A round that is cut short changes the search, so that is the last resort for a checkpoint.
-   */
-  if (p->worker.clock.ending != SEARCH_NO_LIMIT &&
-      p->worker.clock.checked + 1 >= p->worker.clock.ends_by)
-    end = 0;
   const uint64_t soon = p->at.taken + enough; /* for states without successors */
   end = soon < end ? soon : end;
   while (p->fired.batch.n < enough &&
-         (p->at.taken < end || (p->at.is_partial && p->team->orders.expands)) && goes_on(p))
+         ((p->at.taken < end && !is_late(&p->worker)) ||
+          (p->at.is_partial && p->team->orders.expands)) &&
+         goes_on(p))
     fire_next(p);
   return p->worker.clock.work != work;
 }
@@ -247,10 +251,8 @@ void round_expand(struct partition *p) {
     waiting_note_sent(p);
     if (!fire_batch(p, end))
       break;
-    if (w->clock.work >= w->clock.next) {
+    if (w->clock.work >= w->clock.next)
       worker_check_limits(w);
-      tree_look(w);
-    }
   }
   waiting_end_round(p);
   wire_end(p, p->at.taken);

@@ -253,11 +253,22 @@ bool seams_open(struct seams *m, const struct store_config *config, uint32_t hea
   m->marks = marks;
   count_bits(shape, width);
   place_bytes(m, width, (uint32_t)stride, before);
-  bool sampled = config->sample && config->sample->n > 16;
-  m->middle = sampled ? middle_by_sample(shape, before, m, config->sample)
-                      : middle_by_weight(shape, before, m, weight);
-  if (sampled && form == PARTS_PAIR && m->bits >= SEAMS_LEAF)
-    choose_halves(m, config, before, front);
+  struct store_halves *halves = form == PARTS_PAIR ? config->halves : NULL;
+  if (halves != NULL && halves->is_fixed) {
+    m->middle = halves->middle < m->bits ? halves->middle : m->bits;
+    m->front = halves->has_front ? memcpy(front, halves->front, stride) : NULL;
+  } else {
+    bool sampled = config->sample && config->sample->n > 16;
+    m->middle = sampled ? middle_by_sample(shape, before, m, config->sample)
+                        : middle_by_weight(shape, before, m, weight);
+    if (sampled && form == PARTS_PAIR && m->bits >= SEAMS_LEAF)
+      choose_halves(m, config, before, front);
+  }
+  if (halves != NULL) {
+    halves->middle = m->middle;
+    halves->has_front = m->front != NULL;
+    memcpy(halves->front, front, stride);
+  }
   if (m->front != NULL)
     place_bytes(m, width, (uint32_t)stride, before);
   find_seams(shape, width, before, m);
