@@ -14,6 +14,8 @@
 /* Rows whose places in the store are requested together. A longer burst overflows the
  * processor's queue of misses, with no other work to cover the wait. */
 enum { PREFETCHED = 8 };
+/* Bytes of a box that are prefetched: its lines were last in the cache of another core. */
+enum { AHEAD = 512 };
 /* A rank reads this fraction of a box at once, while the next ones are still under way. */
 enum { EARLY_PART = 4 };
 
@@ -108,6 +110,7 @@ WIRE_INLINE bool send_as(struct partition *p, struct form form) {
     struct outbox *out = &p->out[to];
     if (out->at > out->last)
       break;
+    __builtin_prefetch(out->at + AHEAD, 1);
     uint8_t *at = put(put(out->at, raw, 8), rows->number[i], 8);
     if (form.has_node)
       at = put(at, rows->parent[i], 4);
@@ -168,6 +171,7 @@ WIRE_INLINE void receive_as(struct partition *p, struct inbox *in, struct form f
   for (uint8_t *row = rows_at(rows, i); i < most && at < end; i++, row += stride) {
     const uint64_t raw = load(at), tag = load(at + 8);
     uint32_t length = fixed;
+    __builtin_prefetch(at + AHEAD);
     at += 16;
     if (form.has_node) {
       rows->number[i] = (uint32_t)load(at);
