@@ -32,6 +32,7 @@ from typing import Any
 import public
 
 LARGE = ("at.4", "bopdp.5", "elevator2.3", "iprotocol.4", "lifts.7", "lup.4", "needham.4", "rether.6", "train-gate.6")
+REDUCED = ("at.4", "bakery.6", "elevator2.3", "fischer.6", "iprotocol.5")
 HUGE = ("at.5", "szymanski.5", "lamport.7")
 PROMELA = ("at.4", "iprotocol.4", "elevator2.3", "szymanski.4")
 CACHED = ("at.2", "bakery.4", "bopdp.2", "firewire_tree.4", "gear.2", "iprotocol.2", "lamport_nonatomic.3",
@@ -50,7 +51,7 @@ class Bench:
         self.repeat = repeat
 
     def run(self, model: Path, options: list[str], before: tuple[str, ...] = ()) -> Report:
-        command = [*before, self.cairn, "check", str(model), "--plan", "none", "--no-deadlock", "--compiler", "cc",
+        command = [*before, self.cairn, "check", str(model), "--plan", "none", "--compiler", "cc",
                    "--json", "-", "--quiet", *options]
         done = subprocess.run(command, capture_output=True, text=True, check=False)
         if done.returncode != 0 and not (done.returncode == 3 and "--forget" in options):
@@ -94,9 +95,13 @@ def compare(name: str, method: str, one: Report, many: Report) -> Row:
 
 
 def speed(bench: Bench) -> Iterator[Row]:
-    for method in ("--store full", "--store tree", "--reduce auto"):
+    for method in ("--store full", "--store tree"):
         for name in LARGE:
             yield compare(name, method, *bench.best(dve(name), method.split(), threads(1), threads(2)))
+    for name in REDUCED:
+        model = public.SHARED / f"models/promela/beem/{name}.pm"
+        options = ["--reduce", "auto", "--no-deadlock"]
+        yield compare(f"{name}.pm", "--reduce auto", *bench.best(model, options, threads(1), threads(2)))
 
 
 def overhead(bench: Bench) -> Iterator[Row]:
@@ -129,7 +134,7 @@ def spin(bench: Bench) -> Iterator[Row]:
     public.require_spin()
     for name in PROMELA:
         model = public.SHARED / f"models/promela/beem/{name}.pm"
-        [ours] = bench.best(model, [], threads(2))
+        [ours] = bench.best(model, ["--no-deadlock"], threads(2))
         theirs = {f"{mode}_s": pan_seconds(model, *how, states(ours)) for mode, how in SPIN_MODES.items()}
         yield {"model": name, "method": "2 cores", "states": states(ours), "cairn_s": seconds(ours), **theirs,
                "ratio": min(theirs.values()) / seconds(ours)}

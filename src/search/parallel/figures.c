@@ -33,10 +33,6 @@ static void fill(struct partition *p, struct report *report) {
   report->next = r->limit == SEARCH_MEMORY ? index_of(p->search.moving.next) : 0;
 }
 
-static uint64_t larger(uint64_t a, uint64_t b) {
-  return a > b ? a : b;
-}
-
 static void add_usage(struct store_usage *sum, const struct store_usage *u, uint32_t n) {
   sum->states += u->states;
   sum->bytes += u->bytes;

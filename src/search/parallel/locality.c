@@ -1,12 +1,17 @@
-/* locality.c - a partition function under which few events cross partitions.
+/* locality.c - partition functions that hash only some bytes of a state, chosen from a sample.
  *
- * The owner of a state is a hash of some of its bytes. In a sample of states, the bytes that
- * events change least often are taken one by one, until both halves of the sample, the first
- * states and deep ones, are spread evenly. Bytes that hardly ever change would keep a partition
- * busy while the others wait, so more are taken until they do.
+ * A cache gains if few events cross partitions. The bytes that events change least often are
+ * taken one by one, until both halves of the sample, the first states and deep ones, are spread
+ * evenly. Bytes that hardly ever change would keep one partition busy while the others wait, so
+ * more are taken until they do.
+ *
+ * `tree` keeps each value of a half of the state in every partition where it occurs. If the
+ * half with more values decides the owner, only the other one is repeated.
  */
 #include "search/parallel/team.h"
 
+#include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
 enum {
@@ -22,6 +27,7 @@ struct choice {
   struct partition *partition; /* whose rows are used */
   struct ts_batch sample;
   uint32_t *changes; /* by byte; 0: never, or it was taken */
+  uint64_t *key;     /* by state of the sample */
   uint64_t events;
   uint32_t *load; /* by partition */
 };
@@ -45,7 +51,7 @@ static void count_changes(struct choice *c) {
 }
 
 /* Of states [from, to) of the sample. */
-static bool is_even(const struct choice *c, uint32_t from, uint32_t to) {
+static bool spreads(const struct choice *c, uint32_t from, uint32_t to) {
   const uint32_t n = c->team->transport.n;
   uint32_t most = 0;
   memset(c->load, 0, n * sizeof *c->load);
@@ -54,12 +60,42 @@ static bool is_even(const struct choice *c, uint32_t from, uint32_t to) {
         ++c->load[wire_owner(c->team, c->sample.rows + i * c->sample.stride, 0)];
     most = load > most ? load : most;
   }
-  return (uint64_t)most * n * EVEN <= (uint64_t)(to - from) * (EVEN + 1);
+  const double mean = (double)(to - from) / n;
+  return most <= mean + fmax(mean / EVEN, 3 * sqrt(mean)); /* or what chance explains */
+}
+
+static bool is_even(const struct choice *c) {
+  return spreads(c, 0, c->sample.n / 2) && spreads(c, c->sample.n / 2, c->sample.n);
+}
+
+static int compare(const void *a, const void *b) {
+  const uint64_t x = *(const uint64_t *)a, y = *(const uint64_t *)b;
+  return (x > y) - (x < y);
+}
+
+/* Sets the mask to one half, and returns how many values that has in the sample. */
+static uint32_t take_half(struct choice *c, bool is_front) {
+  struct team *t = c->team;
+  uint32_t n = 0;
+  for (size_t i = 0; i < c->sample.stride / 8; i++)
+    t->mask[i] = is_front ? t->whole.halves->front[i] : ~t->whole.halves->front[i];
+  for (uint32_t i = 0; i < c->sample.n; i++)
+    c->key[i] = wire_key(t, c->sample.rows + i * c->sample.stride);
+  qsort(c->key, c->sample.n, sizeof *c->key, compare);
+  for (uint32_t i = 0; i < c->sample.n; i++)
+    n += i == 0 || c->key[i] != c->key[i - 1];
+  return n;
+}
+
+static bool take_larger_half(struct choice *c) {
+  const uint32_t front = take_half(c, true);
+  if (take_half(c, false) < front)
+    take_half(c, true);
+  return is_even(c);
 }
 
 /* False: no small set of bytes spreads the sample. */
 static bool take_bytes(struct choice *c) {
-  const uint32_t half = c->sample.n / 2;
   uint64_t changes = 0;
   count_changes(c);
   for (uint32_t tries = 0; tries < MOST_TRIES; tries++) {
@@ -72,7 +108,7 @@ static bool take_bytes(struct choice *c) {
     changes += c->changes[best];
     c->changes[best] = 0;
     ((uint8_t *)c->team->mask)[best] = 0xFF;
-    if (changes * MIXING >= c->events && is_even(c, 0, half) && is_even(c, half, c->sample.n))
+    if (changes * MIXING >= c->events && is_even(c))
       return true;
   }
   return false;
@@ -81,19 +117,21 @@ static bool take_bytes(struct choice *c) {
 static bool choose(struct team *t) {
   struct choice c = {.team = t, .partition = t->partition[0]};
   struct search *s = &c.partition->search;
-  const size_t stride = ts_stride(s->shape),
-               counts = (stride + t->transport.n) * sizeof(uint32_t);
+  const size_t stride = ts_stride(s->shape);
+  const size_t counts = SAMPLE * sizeof *c.key + (stride + t->transport.n) * sizeof(uint32_t);
   size_t bytes;
   if (!search_open_sample(s, SAMPLE, &c.sample, &bytes))
     return false;
-  c.changes = budget_alloc(s->budget, BUDGET_OTHER, counts);
-  const bool fine = c.changes != NULL;
+  c.key = budget_alloc(s->budget, BUDGET_OTHER, counts);
+  const bool fine = c.key != NULL;
   if (fine) {
+    c.changes = (uint32_t *)(void *)(c.key + SAMPLE);
     c.load = c.changes + stride;
-    if (c.sample.n < EACH * t->transport.n || !take_bytes(&c))
+    if (c.sample.n < EACH * t->transport.n ||
+        !(t->keeps_nodes ? take_bytes(&c) : take_larger_half(&c)))
       memset(t->mask, 0xFF, stride);
   }
-  budget_free(s->budget, BUDGET_OTHER, c.changes, counts);
+  budget_free(s->budget, BUDGET_OTHER, c.key, counts);
   search_close_sample(s, &c.sample, bytes);
   return fine;
 }

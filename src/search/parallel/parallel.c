@@ -12,19 +12,19 @@
 #include "store/room/save.h"
 
 enum {
-  ROUND_BYTES = 1 << 20, /* that a partition sends in a round, */
+  ROUND_MOST = 4 << 20,  /* bytes that one of a few partitions sends in a round, */
+  ROUND_ALL = 16 << 20,  /* that all of a process send together, */
+  ROUND_LEAST = 1 << 20, /* but each at least; */
   ROUND_PART = 64,       /* or this fraction of its memory, if that is less */
   BOX_BYTES = 16 << 10,  /* a box is not made smaller, where memory allows */
   PACKED_FROM = 128,     /* bytes of a row */
-  RESERVE_PART = 128,    /* of the budget stays with the whole, for levels and the trail */
-  LOOK_GROWS = 8,        /* times as many states between two looks for cycles */
-  COLLECT_PART = 64,     /* a collection phase lasts while unrefs are this part of the tree */
-  CACHE_PART = 16        /* of the room that the tree leaves: states expanded in one round */
+  HALVES_FROM =
+      4, /* partitions, from which on one half of a state decides its owner in `tree` */
+  RESERVE_PART = 128, /* of the budget stays with the whole, for levels and the trail */
+  LOOK_GROWS = 8,     /* times as many states between two looks for cycles */
+  COLLECT_PART = 64,  /* a collection phase lasts while unrefs are this part of the tree */
+  CACHE_PART = 16     /* of the room that the tree leaves: states expanded in one round */
 };
-
-static inline uint64_t least(uint64_t a, uint64_t b) {
-  return a < b ? a : b;
-}
 
 /* ---- saving ---------------------------------------------------------------------------- */
 
@@ -69,9 +69,11 @@ static void choose_sizes(struct team *t) {
   const uint64_t n = t->transport.n;
   const uint64_t most = memory_left(t->whole.budget) / t->transport.n_local / ROUND_PART;
   const uint64_t smallest = WIRE_HEAD + 2 * wire_row_bytes(t);
-  uint64_t room = least(ROUND_BYTES / n > BOX_BYTES ? ROUND_BYTES / n : BOX_BYTES, most / n);
+  const uint64_t round =
+      larger(least(ROUND_MOST, ROUND_ALL / t->transport.n_local), ROUND_LEAST);
+  uint64_t room = least(larger(round / n, BOX_BYTES), most / n);
   room = options->parallel.box_bytes > 0 ? options->parallel.box_bytes : room;
-  t->at.room = room > smallest ? room : smallest;
+  t->at.room = larger(room, smallest);
   t->at.look = LOOK_GROWS;
   if (options->reduce.kind != NULL || t->keeps_nodes)
     t->at.window = UINT64_C(1) << bits_for(2 * n * t->at.room / waiting_bytes(t));
@@ -96,7 +98,9 @@ static bool open_tables(struct team *t) {
   at += n * team_summary_bytes(t);
   t->reports = at;
   t->partition = (struct partition **)(void *)(at + n * figures_report_bytes());
-  t->mask = t->keeps_nodes ? (uint64_t *)(void *)(t->partition + t->transport.n_local) : NULL;
+  const bool has_mask =
+      t->keeps_nodes || ((t->whole.store_kind->has & STORE_PAIRS) && n >= HALVES_FROM);
+  t->mask = has_mask ? (uint64_t *)(void *)(t->partition + t->transport.n_local) : NULL;
   return true;
 }
 

@@ -66,10 +66,6 @@ static void run_task(void *context, uint32_t i) {
   guard_stop_by(outer);
 }
 
-static inline uint64_t larger(uint64_t a, uint64_t b) {
-  return a > b ? a : b;
-}
-
 static void add(struct status *sum, const struct status *s) {
   sum->found += s->found;
   sum->stored += s->stored;

@@ -172,6 +172,14 @@ struct partition {
   bool has_news;
 };
 
+static inline uint64_t least(uint64_t a, uint64_t b) {
+  return a < b ? a : b;
+}
+
+static inline uint64_t larger(uint64_t a, uint64_t b) {
+  return a > b ? a : b;
+}
+
 /* team.c */
 
 typedef void team_job(struct partition *);
@@ -227,6 +235,8 @@ static inline uint64_t wire_tag(uint64_t number, uint32_t nth, unsigned flags) {
 /* The most bytes that a row takes in a box, and what a box needs besides its rows. */
 size_t wire_row_bytes(const struct team *);
 enum { WIRE_HEAD = 16 };
+/* A hash of the bits in team.mask. */
+uint64_t wire_key(const struct team *, const uint8_t *row);
 uint32_t wire_owner(const struct team *, const uint8_t *row, uint64_t raw);
 
 /* Boxes are filled in this order: begin, notes, end_notes, sends, end. */
@@ -280,7 +290,7 @@ void caching_send_unrefs(struct partition *);
 
 /* locality.c */
 
-/* Collective: chooses team.mask so that few events change it. False if memory ran out. */
+/* Collective: chooses team.mask. False if memory ran out. */
 bool locality_choose(struct team *);
 
 /* owcty.c */

@@ -54,15 +54,17 @@ static inline uint32_t owner_by(uint64_t key, uint32_t n) {
   return (uint32_t)((key >> 32) * n >> 32);
 }
 
-uint32_t wire_owner(const struct team *t, const uint8_t *row, uint64_t raw) {
-  if (t->mask == NULL)
-    return owner_by(raw, t->transport.n);
+uint64_t wire_key(const struct team *t, const uint8_t *row) {
   const uint32_t words = ts_stride(t->whole.shape) / 8;
   uint64_t key = 0;
   for (uint32_t i = 0; i < words; i++)
     if (t->mask[i] != 0)
       key = hash_finish(key + 1 + (load(row + 8 * (size_t)i) & t->mask[i]));
-  return owner_by(key, t->transport.n);
+  return key;
+}
+
+uint32_t wire_owner(const struct team *t, const uint8_t *row, uint64_t raw) {
+  return owner_by(t->mask == NULL ? raw : wire_key(t, row), t->transport.n);
 }
 
 /* ---- sending ------------------------------------------------------------------------- */
@@ -102,10 +104,11 @@ WIRE_INLINE bool send_as(struct partition *p, struct form form) {
   const struct rows *rows = &p->fired;
   const uint32_t n = rows->batch.n, parts = t->transport.n, me = p->me;
   const size_t stride = rows->batch.stride;
+  const uint64_t *mask = t->mask;
   uint32_t i = p->at.sent, crossed = 0;
   for (const uint8_t *row = rows_at(rows, i); i < n; i++, row += stride) {
     const uint64_t raw = rows->raw[i];
-    const uint32_t to = form.has_node ? wire_owner(t, row, raw) : owner_by(raw, parts);
+    const uint32_t to = mask != NULL ? wire_owner(t, row, raw) : owner_by(raw, parts);
     const uint32_t length = rows->batch.edge[i].length;
     struct outbox *out = &p->out[to];
     if (out->at > out->last)
