@@ -63,8 +63,8 @@ void caching_link(struct partition *p, uint32_t n, uint64_t depth) {
       tdtree_hold(nodes, tdtree_node(rows->number[i]));
       continue;
     }
-    at->event.choice = edge->source;
-    wire_note(p, edge->event.action, WIRE_KEEPS, edge->source);
+    at->event.choice = edge->fault;
+    wire_note(p, edge->event.action, WIRE_KEEPS, edge->fault);
   }
 }
 

@@ -76,7 +76,7 @@ static void choose_sizes(struct team *t) {
   t->at.room = larger(room, smallest);
   t->at.look = LOOK_GROWS;
   if (options->reduce.kind != NULL || t->keeps_nodes)
-    t->at.window = UINT64_C(1) << bits_for(2 * n * t->at.room / waiting_bytes(t));
+    t->at.window = UINT64_C(1) << bits_for(2 + n * t->at.room / waiting_bytes(t));
   if (t->transport.first != 0)
     t->at = (struct team_progress){0};
   transport_merge(&t->transport, &t->at, sizeof t->at);

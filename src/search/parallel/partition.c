@@ -128,7 +128,7 @@ static bool open_rows(struct partition *p) {
   p->out = budget_alloc(p->budget, BUDGET_OPEN, cursor_bytes(p));
   p->in = p->out == NULL ? NULL : (struct inbox *)(void *)(p->out + p->team->transport.n);
   p->pack = p->team->is_packed ? pack_open_sparse(shape, p->budget) : NULL;
-  assert(p->pack == NULL || pack_bytes(p->pack) + 20 <= wire_row_bytes(p->team));
+  assert(p->pack == NULL || pack_bytes(p->pack) + 24 <= wire_row_bytes(p->team));
   return p->out != NULL && (p->pack != NULL || !p->team->is_packed) &&
          frontier_rows_open(&p->fired, &config, rows_enough(shape) + rows_events(shape)) &&
          rows_open(&p->arrived, shape, p->budget, rows_enough(shape) + 1) && waiting_open(p);

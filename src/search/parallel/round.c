@@ -161,8 +161,8 @@ static void fire_next(struct partition *p) {
   const bool more = (!is_root || p->me == 0) && step_fire(w, &open);
   if (begins)
     p->at.nth = 0;
-  if (begins && !is_root && p->team->at.window > 0)
-    flags = waiting_add(p, &open, node, w->figures.choice.left_out - left_out);
+  if (!more && !is_root && p->team->at.window > 0)
+    flags = waiting_add(p, &open, from, node, w->figures.choice.left_out - left_out);
   tag(p, &open, from, node, flags, &p->at.nth);
   if (node != STORE_NONE)
     tdtree_count(&tdtree_at(tree_nodes(&p->search), tdtree_node(node))->degree,
@@ -172,20 +172,6 @@ static void fire_next(struct partition *p) {
     search_limit(&p->search, SEARCH_MEMORY);
   p->at.is_partial = more;
   p->at.taken += !more && !is_root;
-}
-
-/* A state whose reduction was not confirmed. The events that were chosen are sent again. */
-static void fire_rest(struct partition *p, const struct open *open, uint64_t node) {
-  struct worker *w = &p->worker;
-  const uint32_t from = p->fired.batch.n;
-  const bool more = worker_fire(w, open, &p->at.rest, NULL);
-  if (worker_faults(&p->fired.batch, from) != TS_FINE)
-    worker_note_faults(w, open, from);
-  worker_hash(w, open, from);
-  tag(p, open, from, node, 0, &p->at.rest_nth);
-  w->clock.work += p->fired.batch.n - from + 1;
-  if (!more)
-    waiting_done(p);
 }
 
 static bool goes_on(const struct partition *p) {
@@ -211,12 +197,13 @@ static bool fire_batch(struct partition *p, uint64_t end) {
   const uint64_t window = p->team->at.window, work = p->worker.clock.work;
   struct open open;
   uint64_t node;
-  while (window > 0 && p->fired.batch.n < enough && goes_on(p) && waiting_next(p, &open, &node))
-    fire_rest(p, &open, node);
-  if (window > 0 && end > p->at.oldest + window)
-    end = p->at.oldest + window;
-  const uint64_t soon = p->at.taken + enough; /* for states without successors */
-  end = soon < end ? soon : end;
+  unsigned flags;
+  for (uint32_t from = 0; from < enough && goes_on(p) && waiting_fire(p, &open, &node, &flags);
+       from = p->fired.batch.n)
+    tag(p, &open, from, node, flags, &p->at.rest_nth);
+  if (window > 0) /* one ticket stays free for a state that is fired again */
+    end = least(end, p->at.taken + window - 1 - (p->at.tail - p->at.head));
+  end = least(end, p->at.taken + enough); /* for states without successors */
   while (p->fired.batch.n < enough &&
          ((p->at.taken < end && !is_late(&p->worker)) ||
           (p->at.is_partial && p->team->orders.expands)) &&
@@ -248,7 +235,7 @@ void round_expand(struct partition *p) {
     begin_level(p);
   follow_judge(p);
   for (const uint64_t end = round_end(p); wire_send(p);) {
-    waiting_note_sent(p);
+    p->at.shipped[0] = p->at.tail;
     if (!fire_batch(p, end))
       break;
     if (w->clock.work >= w->clock.next)

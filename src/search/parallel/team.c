@@ -31,7 +31,7 @@ static void describe(struct partition *p) {
   s->work = w->clock.work;
   s->level_end = p->at.level_end;
   s->left = p->at.level_end - p->at.taken;
-  s->busy = p->at.is_partial + p->at.n_waiting + p->fired.batch.n;
+  s->busy = p->at.is_partial + (p->at.tail - p->at.head) + p->fired.batch.n;
   s->rows = p->at.rows;
   s->error = p->result.error.kind == SEARCH_NO_ERROR ? 0 : 1 + p->search.found.length;
   s->limit = (uint8_t)p->result.limit;

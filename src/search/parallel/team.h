@@ -65,7 +65,7 @@ struct orders {
 /* The part of a team that a checkpoint holds as it is. */
 struct team_progress {
   uint64_t room;   /* bytes of a box */
-  uint64_t window; /* of struct waiting, a power of two; 0: no state waits */
+  uint64_t window; /* of waiters, a power of two; 0: no state waits */
   uint64_t levels; /* that have begun; rows in boxes are of this depth */
   uint64_t look;   /* cycles are looked for when this many states are stored */
   uint64_t peak_stored, peak_open, peak_nodes;
@@ -109,19 +109,17 @@ struct inbox {
   uint32_t from;
 };
 
-/* A state that was expanded, by its number modulo team.at.window. */
+/* An expanded state that waits for answers. Its ticket is its place in a ring of
+ * team.at.window. */
 struct waiter {
-  uint64_t name;   /* the store's, or its node */
-  uint32_t length; /* of the copy in waiting.rows, if it was reduced */
-  uint16_t spared; /* events counted as left out */
-  uint8_t how;     /* enum choose_how */
-  uint8_t n_moves; /* `name` holds until the next migration */
-};
-
-struct waiting {
-  uint8_t *flags; /* one block with the two others */
-  struct waiter *waiter;
-  uint8_t *rows;
+  uint64_t number;
+  uint64_t name;              /* the store's, or its node */
+  uint64_t sent;              /* reducer_bit() of the successors that were sent so far */
+  uint32_t length;            /* of its copy, which follows if it was reduced */
+  uint8_t spared;             /* events that were counted as left out, at most 255 */
+  uint8_t how : 4, tries : 4; /* enum choose_how; reduced sets that were sent */
+  uint8_t n_moves;            /* `name` holds until the next migration */
+  uint8_t flags;
 };
 
 /* The part of a partition that a checkpoint holds as it is. */
@@ -129,13 +127,11 @@ struct partition_progress {
   uint64_t taken, level_end; /* states that were fired, and that will be when the level ends */
   uint64_t rows;             /* sent in the last round, */
   uint64_t unrefs;           /* and these */
-  /* Numbers of states. Below `oldest` none waits, and below `judged` none for the proviso.
-   * Below `shipped` all first rows were sent, and below `cleared` all rows: now, by the end of
-   * the last round, and of the one before. */
-  uint64_t oldest, judged, shipped[3], cleared[3];
-  uint64_t n_waiting;
+  /* Tickets: the first that waits, and the next. All rows were sent for those below `shipped`:
+   * now, at the end of the last round, and of the one before. */
+  uint64_t head, tail, shipped[3];
   uint64_t room, most;    /* of the cache: its share of size=, and what memory allows */
-  struct ts_event rest;   /* the next event of state `judged`, if the rest is being fired */
+  struct ts_event rest;   /* the next event of ticket `head`, if the rest is being fired */
   uint32_t nth, rest_nth; /* successors so far of the state that is being fired; of that one */
   uint32_t sent;          /* rows of `fired` */
   uint32_t is_partial;    /* a state, or the root, has more events */
@@ -153,17 +149,17 @@ struct partition {
   uint32_t me;
   struct budget *budget;
   struct partition_progress at;
-  /* Rows to be sent have their tag in `number` (wire_tag). In rows that have arrived, `pred` is
-   * the sender's number, the event holds the sender and nth, and the note the flags. With a
-   * tree, `parent` is a node: on arrival a local one or STORE_NONE, and the edge's source is
-   * the sender's. */
+  /* Rows to be sent have their tag in `number` (wire_tag), their state's ticket in `ref` and
+   * its node in `parent`. In rows that have arrived, `pred` is the sender's number and `parent`
+   * its node, if that is local. The edge holds the sender and nth as its event, the flags as
+   * its note, the ticket as its source, and the sender's node as its fault. */
   struct rows fired, arrived;
   struct outbox *out; /* by partition */
   struct inbox *in;   /* in the same block */
   struct pack *pack;  /* if rows travel packed */
   struct lineage lineage;
-  struct waiting waiting;
-  uint64_t *unref; /* messages that are due: partition << 32 | node */
+  uint8_t *waiting; /* the ring of waiters */
+  uint64_t *unref;  /* messages that are due: partition << 32 | node */
   uint64_t n_unrefs, unref_room;
   uint64_t *targets;               /* bits: states that an accepting event leads to */
   uint64_t n_targets, target_room; /* words */
@@ -262,19 +258,19 @@ void waiting_close(struct partition *);
 void waiting_pass(struct partition *, struct sink *);
 /* Bytes for each state of the window. */
 size_t waiting_bytes(const struct team *);
-/* State number at.taken was fired for the first time: it waits if it has a node, or if it was
- * reduced and a proviso is needed. Returns the flags for its rows. */
-unsigned waiting_add(struct partition *, const struct open *, uint64_t node, uint64_t spared);
+/* A state was fired into the rows from this one on. It waits if it has a node, or if it was
+ * reduced and a proviso is needed; then its rows get their ticket. Returns the flags for them.
+ */
+unsigned waiting_add(struct partition *, const struct open *, uint32_t from, uint64_t node,
+                     uint64_t spared);
 /* Answers those rows of `arrived` that ask. */
 void waiting_answer(struct partition *);
-/* WIRE_OPEN or WIRE_LEADS has come for a state. */
-void waiting_hear(struct partition *, enum wire_note, uint64_t low_number);
-/* Settles the states for which all answers are there, up to the first one that has to be fired
- * in full: then true, and *open is that one. It comes again until waiting_done(). */
-bool waiting_next(struct partition *, struct open *, uint64_t *node);
-void waiting_done(struct partition *);
-/* All rows that were fired are in the boxes; and a round ends. */
-void waiting_note_sent(struct partition *);
+/* WIRE_OPEN or WIRE_LEADS has come for a ticket. */
+void waiting_hear(struct partition *, enum wire_note, uint64_t ticket);
+/* Settles the states for which all answers are there, up to the first whose reduced set was
+ * refused, which it fires again. False: there is none. Else *open is that state, and *flags are
+ * for its rows; at.rest_nth counts those before. */
+bool waiting_fire(struct partition *, struct open *, uint64_t *node, unsigned *flags);
 void waiting_end_round(struct partition *);
 
 /* caching.c */

@@ -2,8 +2,9 @@
  *
  * A box holds the sender's newest state number, the number of notes, the notes, and then rows.
  * A note is a word: a value and an enum wire_note. A row is its raw hash, its tag, the sender's
- * node if a tree is kept, and the state. Between ranks, and where rows are long, the state is
- * packed; otherwise it is copied as it is, after its length if lengths vary.
+ * node if a tree is kept, its ticket if it asks, and the state. Between ranks, and where rows
+ * are long, the state is packed; otherwise it is copied as it is, after its length if lengths
+ * vary.
  */
 #include "search/parallel/team.h"
 
@@ -21,7 +22,7 @@ enum { EARLY_PART = 4 };
 
 /* Constants for the compiler in the two hot loops. */
 struct form {
-  bool is_packed, is_fixed, has_node;
+  bool is_packed, is_fixed, has_node, may_ask;
 };
 
 static inline uint64_t load(const uint8_t *at) {
@@ -45,7 +46,7 @@ static inline void copy(uint8_t *to, const uint8_t *from, size_t bytes) {
 
 size_t wire_row_bytes(const struct team *t) {
   const size_t stride = ts_stride(t->whole.shape);
-  return 32 + stride + (t->is_packed ? stride / 64 + 16 : 0);
+  return 40 + stride + (t->is_packed ? stride / 64 + 16 : 0);
 }
 
 /* Stores use the finished hash, so the owner comes from another mix of the raw one. */
@@ -117,6 +118,8 @@ WIRE_INLINE bool send_as(struct partition *p, struct form form) {
     uint8_t *at = put(put(out->at, raw, 8), rows->number[i], 8);
     if (form.has_node)
       at = put(at, rows->parent[i], 4);
+    if (form.may_ask) /* without a branch */
+      at = put(at, rows->ref[i], 4 * (rows->number[i] >> 32 & WIRE_ASKS));
     if (form.is_packed) {
       at += pack_row(p->pack, row, length, at);
     } else {
@@ -135,13 +138,15 @@ WIRE_INLINE bool send_as(struct partition *p, struct form form) {
   return i == n;
 }
 
-static struct form form_of(const struct team *t) {
-  return (struct form){t->is_packed, t->whole.shape->fixed_length, t->keeps_nodes};
+static struct form form_of(const struct partition *p) {
+  const struct team *t = p->team;
+  return (struct form){t->is_packed, t->whole.shape->fixed_length, t->keeps_nodes,
+                       p->worker.reducer.asks_to_fire};
 }
 
 bool wire_send(struct partition *p) {
-  const struct form form = form_of(p->team);
-  if (form.is_packed || form.has_node)
+  const struct form form = form_of(p);
+  if (form.is_packed || form.has_node || form.may_ask)
     return send_as(p, form);
   return form.is_fixed ? send_as(p, (struct form){.is_fixed = true})
                        : send_as(p, (struct form){.is_fixed = false});
@@ -176,10 +181,15 @@ WIRE_INLINE void receive_as(struct partition *p, struct inbox *in, struct form f
     uint32_t length = fixed;
     __builtin_prefetch(at + AHEAD);
     at += 16;
+    uint32_t node = 0, ticket = 0;
     if (form.has_node) {
-      rows->number[i] = (uint32_t)load(at);
-      rows->parent[i] = in->from == p->me ? rows->number[i] : STORE_NONE;
+      node = (uint32_t)load(at);
+      rows->parent[i] = in->from == p->me ? node : STORE_NONE;
       at += 4;
+    }
+    if (form.may_ask) {
+      ticket = (uint32_t)load(at);
+      at += 4 * (tag >> 32 & WIRE_ASKS);
     }
     if (form.is_packed) {
       length = pack_unrow(p->pack, at, row);
@@ -197,20 +207,20 @@ WIRE_INLINE void receive_as(struct partition *p, struct inbox *in, struct form f
     rows->raw[i] = raw;
     rows->hash[i] = hash_finish(raw);
     rows->pred[i] = newest - (uint32_t)(newest - tag);
-    rows->batch.edge[i] =
-        (struct ts_edge){.event = {in->from, (uint32_t)(tag >> 34)},
-                         .length = length,
-                         .note = tag >> 32 & 3,
-                         .source = form.has_node ? (uint32_t)rows->number[i] : 0};
+    rows->batch.edge[i] = (struct ts_edge){.event = {in->from, (uint32_t)(tag >> 34)},
+                                           .length = length,
+                                           .note = tag >> 32 & 3,
+                                           .fault = node,
+                                           .source = ticket};
   }
   rows->batch.n = i;
   in->at = at;
 }
 
 static void receive_rows(struct partition *p, struct inbox *in) {
-  const struct form form = form_of(p->team);
+  const struct form form = form_of(p);
   const uint32_t from = p->arrived.batch.n;
-  if (form.is_packed || form.has_node)
+  if (form.is_packed || form.has_node || form.may_ask)
     receive_as(p, in, form);
   else if (form.is_fixed)
     receive_as(p, in, (struct form){.is_fixed = true});

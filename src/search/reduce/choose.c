@@ -8,10 +8,10 @@
  *     that is there with a state fired in full on it or after it, for the stack leads there;
  *   - otherwise one that is not expanded yet, for it will be expanded later: it is not in the
  *     store, or is known to be open there; or one that is known to lead on (queue_proviso.h).
- * A partition cannot ask about successors: it takes the first choice, and fires the rest later
- * if their owners do not confirm it (parallel/waiting.c). Why that is enough, also where states
- * are forgotten, is said in docs/methods/por.md. Deadlocks are found without it, so a model
- * that can have no other error does without.
+ * A partition cannot ask about successors: it takes the first choice, and comes back for
+ * another if their owners do not confirm it (parallel/waiting.c). Why that is enough, also
+ * where states are forgotten, is said in docs/methods/por.md. Deadlocks are found without it,
+ * so a model that can have no other error does without.
  */
 #include "search/fire.h"
 #include "search/tree/tree.h"
@@ -111,11 +111,15 @@ static bool leads_on(struct worker *w, const struct open *open, uint32_t from,
   uint64_t first = first_open(w);
   bool on = false;
   w->reducer.leads_onward = false;
-  if (!w->reducer.may_ignore || w->search->is_partition)
+  if (!w->reducer.may_ignore)
     return true;
   for (uint32_t i = from; i < rows->batch.n; i++) {
     if (goes(rows, from, i, left))
       continue;
+    if (w->search->is_partition) {
+      on |= (w->reducer.refused & reducer_bit(rows->raw[i])) == 0;
+      continue;
+    }
     if (!w->reducer.asks_to_fire) {
       if (rows->raw[i] != open->raw &&
           !streaks_have(&w->reducer.streaks, open->depth, rows->raw[i]))
@@ -414,7 +418,7 @@ bool worker_fire_enough(struct worker *w, const struct open *open, struct ts_eve
   bool more = false, back = false;
   enum tried tried = TRIED_NOTHING;
   w->reducer.spared = worker_skip(w, open);
-  if (first_open(w) != STORE_NONE)
+  if (first_open(w) != STORE_NONE && w->reducer.refused == 0)
     onward_come_to(&w->reducer.onward, open->number, w->search->budget);
   if (worth_walks(&w->reducer.worth) && !open->into->has_parents)
     note_walk(w, open);

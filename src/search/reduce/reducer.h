@@ -26,12 +26,19 @@ struct reducer {
   bool chooses_same;           /* a state always gets the same reduced set, or all its events */
   bool asks_to_fire;           /* the proviso asks the store */
   bool leads_onward;           /* the last reduced set satisfies the queue proviso */
-  struct onward onward;        /* the queue proviso */
-  struct streaks streaks;      /* the stack proviso */
-  const uint64_t *spared;      /* worker_skip() of the state that is being expanded */
-  uint32_t how;                /* enum choose_how, of the state that was expanded last */
-  struct worth worth;          /* the cost model */
+  /* In a partition: successors of this state that are known not to satisfy the proviso, as a
+   * set of reducer_bit(). 0: the state is fired for the first time. */
+  uint64_t refused;
+  struct onward onward;   /* the queue proviso */
+  struct streaks streaks; /* the stack proviso */
+  const uint64_t *spared; /* worker_skip() of the state that is being expanded */
+  uint32_t how;           /* enum choose_how, of the state that was expanded last */
+  struct worth worth;     /* the cost model */
 };
+
+static inline uint64_t reducer_bit(uint64_t raw_hash) {
+  return UINT64_C(1) << (raw_hash >> 58);
+}
 
 /* Whether the queue proviso distinguishes stored states by their enum onward_mark. */
 bool reducer_uses_marks(const struct ts_shape *, const struct search_options *);
