@@ -59,7 +59,7 @@ cairn = executable('cairn', 'src/cli/main.c', c_args: version_flag, include_dire
   dependencies: external, install: true)
 
 # --mpi loads this module, so the program itself needs no MPI.
-mpi = dependency('mpi', language: 'c', required: false, include_type: 'system')
+mpi = dependency('mpi', language: 'c', required: get_option('mpi'), include_type: 'system')
 modules = []
 if mpi.found()
   modules += shared_module('cairn-mpi', 'src/transport/mpi.c', name_prefix: '', include_directories: include,

@@ -20,6 +20,10 @@ double clock_now(void) {
   return (double)now.tv_sec + 1e-9 * (double)now.tv_nsec;
 }
 
+void clock_request_stop(void) {
+  atomic_store(&stop_requested, true);
+}
+
 /* A user who asks twice does not want to wait for a clean end. */
 static void on_signal(int number) {
   (void)number;

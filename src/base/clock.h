@@ -11,6 +11,8 @@
 
 double clock_now(void); /* seconds since an arbitrary moment */
 void clock_watch_signals(void);
+/* Has the effect of a first signal, however often it is called. Safe in a signal handler. */
+void clock_request_stop(void);
 bool clock_stop_requested(void);
 
 /* In this thread it is true as well while *own is (NULL: nothing more). Returns the one before.

@@ -13,14 +13,16 @@
 #include "report/number.h"
 
 #include <signal.h>
+#include <stdlib.h>
 #include <string.h>
 #include <termios.h>
 #include <unistd.h>
 
-/* mpirun answers Ctrl-C by killing the ranks within a second, but passes SIGUSR1 on. */
+/* mpirun answers Ctrl-C by killing the ranks within a second, but passes SIGUSR1 on. It may
+ * come again while the checkpoint is written. */
 static void interrupt(int number) {
   (void)number;
-  raise(SIGTERM);
+  clock_request_stop();
 }
 
 static void share_memory(struct options *o, const struct ranks *ranks) {
@@ -49,6 +51,30 @@ static FILE *find_terminal(const struct ranks *ranks) {
   return NULL;
 }
 
+/* The number of processes that a launcher has started; 0: there is no sign of one. */
+static long count_launched(long *me) {
+  static const char *const names[][2] = {{"OMPI_COMM_WORLD_SIZE", "OMPI_COMM_WORLD_RANK"},
+                                         {"PMI_SIZE", "PMI_RANK"}};
+  for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+    const char *size = getenv(names[i][0]), *rank = getenv(names[i][1]);
+    if (size != NULL && rank != NULL) {
+      *me = strtol(rank, NULL, 10);
+      return strtol(size, NULL, 10);
+    }
+  }
+  return 0;
+}
+
+void launched_warn(const struct options *o) {
+  long me = 0;
+  const long n = count_launched(&me);
+  if (n > 1 && me == 0)
+    fprintf(
+        o->messages,
+        "warning: each of %ld MPI processes makes the whole search: add --mpi to divide it\n",
+        n);
+}
+
 void launched_begin(struct launched *l, const struct options *given) {
   struct options *o = &l->options;
   *o = *given;
@@ -57,8 +83,10 @@ void launched_begin(struct launched *l, const struct options *given) {
       .options = o, .writes_trail = true, .ranks = ranks, .no_ranks = l->no_ranks};
   if (o->problem[0] == '\0' && (several_asked(o) || strcmp(o->operand[0], "-") == 0))
     options_wrong(o, "--mpi checks one model, from a file that every rank can read");
-  if (!o->value[OPTION_COLOR].given) /* Open MPI makes any standard output a terminal */
-    o->value[OPTION_COLOR].number = OPTIONS_COLOR_NEVER;
+  long me = 0;
+  if (o->problem[0] == '\0' && ranks != NULL && count_launched(&me) > (long)ranks->n)
+    options_wrong(o, "the processes cannot reach each other: start them with the mpirun of the "
+                     "MPI library that Cairn was built with");
   clock_watch_signals();
   signal(SIGUSR1, interrupt);
   const bool follows = ranks != NULL && ranks->me > 0;

@@ -18,4 +18,7 @@ void launched_dismiss(const struct launched *);
 /* Ends MPI, and the process. */
 _Noreturn void launched_exit(const struct launched *, int status);
 
+/* For a check without --mpi: warns if a launcher has started several processes. */
+void launched_warn(const struct options *);
+
 #endif

@@ -156,6 +156,8 @@ int main(int argc, char **argv) {
       options_help(options.command, all, stdout);
     status = finish(0);
   } else {
+    if (options.command == COMMAND_CHECK)
+      launched_warn(&options);
     status = finish(run_command(&options));
   }
   free(room);

@@ -52,6 +52,7 @@ static void put_head(const struct checkpoint *c, struct sink *sink) {
   sink_put_number(sink, text_hash(c->options));
   c->put_job(c->job, sink);
   sink_put_number(sink, c->shape->model_hash);
+  sink_put_number(sink, c->headers);
   sink_put_number(sink, ts_stride(c->shape));
   sink_put_number(sink, c->shape->n_actions);
   for (uint32_t i = 0; i < 2; i++)
@@ -286,6 +287,8 @@ const char *checkpoint_open(struct checkpoint *c, const struct options *o, struc
 /* The end of what put_head() wrote. */
 static void take_shape(struct checkpoint *c, const struct ts_shape *shape) {
   sink_same(c->sink, shape->model_hash, "was written for another model");
+  if (c->has_partitions)
+    sink_same(c->sink, c->headers, "was written for a model with other headers");
   sink_same(c->sink, ts_stride(shape), "was written for another layout of the model");
   sink_same(c->sink, shape->n_actions, "was written for another layout of the model");
   for (uint32_t i = 0; i < 2; i++)

@@ -34,6 +34,7 @@ struct checkpoint {
   const struct options *typed; /* the command line */
   const struct options *asked; /* the same, completed from the file; NULL: nothing to compare */
   const struct ts_shape *shape;
+  uint64_t headers;  /* headers_hash() of the model; in files with partitions */
   uint64_t *note[2]; /* numbers of the caller's, or NULL */
   struct sink *sink;
   uint64_t written, bytes;            /* files, each over the one before; of the last one */

@@ -1,6 +1,7 @@
 /* cluster.c - commands and agreements between ranks, all made of merges. See cluster.h. */
 #include "driver/cluster.h"
 
+#include "driver/load/headers.h"
 #include "options/settings.h"
 
 #include "base/source.h"
@@ -68,7 +69,8 @@ static uint64_t hash_options(const struct loaded *l) {
   const struct option_value *v = l->o->value;
   const char *file = v[OPTION_CHECKPOINT].text;
   const uint64_t more[] = {v[OPTION_MAX_STATES].number, v[OPTION_MAX_VISITS].number,
-                           file == NULL ? 0 : XXH3_64bits(file, strlen(file)), v[OPTION_RESUME].given};
+                           file == NULL ? 0 : XXH3_64bits(file, strlen(file)),
+                           v[OPTION_RESUME].given};
   const char *text = settings_text(l->o, l->arena);
   return XXH3_64bits_withSeed(text, strlen(text), XXH3_64bits(more, sizeof more));
 }
@@ -76,7 +78,8 @@ static uint64_t hash_options(const struct loaded *l) {
 /* The sources include files of claims and queries. */
 static uint64_t hash_model(const struct loaded *l) {
   const struct ts_shape *shape = l->ts->shape;
-  const uint64_t facts[] = {shape->model_hash, ts_stride(shape), shape->n_actions};
+  const uint64_t facts[] = {shape->model_hash, ts_stride(shape), shape->n_actions,
+                            headers_hash(l)};
   uint64_t hash = XXH3_64bits(facts, sizeof facts);
   for (const struct source *s = *arena_sources(l->arena); s != NULL; s = s->earlier)
     hash = XXH3_64bits_withSeed(s->text, s->length, hash);

@@ -2,6 +2,7 @@
 #include "driver/driver.h"
 
 #include "driver/follow.h"
+#include "driver/load/headers.h"
 #include "driver/output/outputs.h"
 #include "driver/output/print.h"
 #include "driver/queries.h"
@@ -114,6 +115,7 @@ static bool load(struct driver *d) {
   if (!fine)
     return load_failed(d);
   d->outcome->shape = l->ts->shape;
+  d->checkpoint.headers = d->checkpoint.sink == NULL ? 0 : headers_hash(l);
   d->plan.is_automatic = d->checkpoint.resume != NULL ? d->checkpoint.stage.is_automatic != 0
                                                       : stages_apply(d->plan.o, l);
   d->checkpoint.stage = (struct checkpoint_stage){l->merging, d->plan.is_automatic};

@@ -3,7 +3,7 @@ driver_lib = static_library('driver', files(
   'job.c', 'job_file.c', 'judge.c', 'pauses.c', 'plan.c',
   'queries.c', 'replay.c', 'resume.c', 'runner.c', 'single_claim.c', 'stages.c', 'summary.c', 'swarm.c',
   'system.c', 'threads.c', 'visitor.c',
-  'load/applicable.c', 'load/claim_names.c', 'load/loader.c', 'load/old_trail.c', 'load/variants.c',
+  'load/applicable.c', 'load/claim_names.c', 'load/headers.c', 'load/loader.c', 'load/old_trail.c', 'load/variants.c',
   'methods/comback.c', 'methods/methods.c', 'methods/pilot.c', 'methods/reductions.c',
   'output/outputs.c', 'output/print.c', 'output/rerun.c', 'output/target.c',
 ), include_directories: include, c_args: [version_flag] + traced, dependencies: external)

@@ -6,7 +6,6 @@
 A report of the sanitizer changes the exit status, which each run checks.
 """
 
-import json
 import os
 import sys
 
@@ -22,7 +21,7 @@ active proctype Watch() { assert(total < 3) }
 
 
 def search(t, *arguments, status=0, threads="3"):
-    answer = json.loads(t.check(*arguments, "--threads", threads, "--json", "-", "--quiet", status=status).stdout)
+    answer = t.check(*arguments, "--threads", threads, status=status)
     assert answer["parallel"]["threads"] == int(threads), answer["parallel"]
     return answer
 
@@ -49,7 +48,7 @@ def check_promela_with_reduction(t):
 
 def check_liveness(t):
     model = t.file("m.dve", CUBE)
-    assert search(t, model, "--ltl", "[]<>(n0 == 3) -> []<>(n0 > 2)")["verdict"] == "verified"
+    assert search(t, model, "--ltl", "[]<>(n0 == 3) -> []<>(n0 > 2)", "--plan", "none")["verdict"] == "verified"
     assert search(t, model, "--ltl", "<>[](n0 != 9 || n1 != 9)", "--reduce", "auto", status=1)["cycle"]
 
 
@@ -60,7 +59,7 @@ def check_nets(t):
 
 def check_models_in_c(t):
     model = t.file("m.c", "#define FLAGS CAIRN_THREAD_SAFE\n" + C_MODEL)
-    assert search(t, model, "--allow-c")["states"]["stored"] == 900
+    assert search(t, model)["states"]["stored"] == 900
 
 
 def check_checkpoint(t):
@@ -70,8 +69,8 @@ def check_checkpoint(t):
 
 
 def check_swarm(t):
-    done = t.check(t.file("m.dve", CUBE), "--store", "bitstate,1M", "--runs", "4", "--threads", "2", status=3)
-    assert "inconclusive" in done.stdout
+    answer = t.check(t.file("m.dve", CUBE), "--store", "bitstate,1M", "--runs", "4", "--threads", "2", status=3)
+    assert answer["verdict"] == "inconclusive"
 
 
 if __name__ == "__main__":

@@ -115,7 +115,7 @@ def check_limits(t):
 def check_interrupts_and_a_killed_rank(t):
     words = [2, t.file("m.dve", ENDLESS), "--json", "-", "--checkpoint"]
     for file, stop in [("a", lambda p: signal_rank(p, 1, signal.SIGINT)),
-                       ("b", lambda p: p.send_signal(signal.SIGUSR1))]:
+                       ("b", lambda p: [signal_rank(p, 0, signal.SIGUSR1), p.send_signal(signal.SIGUSR1)])]:
         process = start(t, [*words, file + ",0.02"])
         wait_until(process, (t.folder / file).exists)
         stop(process)
@@ -127,6 +127,15 @@ def check_interrupts_and_a_killed_rank(t):
     out, _ = finish(process, None)
     assert process.returncode not in (0, 1) and "verified" not in out, out
     assert "time" in check(t, 2, "m.dve", "--resume", "c", "--time", "0.05", status=3)["limit"]
+
+
+def check_output_is_plain_and_a_missing_option_is_named(t):
+    t.environment["TERM"] = "xterm"
+    t.environment.pop("NO_COLOR", None)
+    finish(start(t, [2, t.file("m.dve", GRID), *STOP]), 3)
+    assert finish(start(t, [2, "m.dve", "--resume", "c"]), 0)[0].startswith("verified")
+    t.environment.update(OMPI_COMM_WORLD_SIZE="2", OMPI_COMM_WORLD_RANK="0")
+    assert "add --mpi" in t.run("check", "m.dve").stderr
 
 
 def check_memory(t):
@@ -149,6 +158,9 @@ def check_ranks_must_agree(t):
     shutil.copy(t.folder / "m.pml", t.folder / "other")
     t.file("other/n.h", "#define N 2\n")
     refused(t, "rank 2: its model differs", [2, "m.pml"], [1, "other/m.pml"])
+    for folder in [".", "other"]:
+        t.file(f"{folder}/m.c", '#include "n.h"\n#define FLAGS CAIRN_THREAD_SAFE\n' + C_MODEL)
+    refused(t, "rank 1: its model differs", [1, "m.c"], [1, "other/m.c"])
     refused(t, "rank 1: its options differ", [1, "m.pml", "--max-states", "9"], [2, "m.pml", "--max-states", "8"])
     refused(t, "rank 1: none.pml", [1, "m.pml"], [1, "none.pml"])
     refused(t, "its options differ", [1, "m.pml", "--checkpoint", "c"], [1, "m.pml", "--checkpoint", "other/c"])

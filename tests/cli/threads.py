@@ -160,6 +160,34 @@ def check_resume_with_other_threads(t):
         assert answer["parallel"] is None and answer["states"]["stored"] == 1001, answer
 
 
+def check_resume_after_a_migration_for_lack_of_memory(t):
+    """The sample by which tree cuts states must not depend on the memory that is free then."""
+    t.file("m.dve", "byte pad[40];\n" + "".join(
+        f"process P{i} {{ byte n; state a; init a; trans a -> a "
+        f"{{ effect n = (n + 1) % 22, pad[{i}] = n, pad[{39 - i}] = n / 3; }}; }}\n" for i in range(4)) + "system async;\n")
+    for threads in [] if t.is_sanitized() else ["1", "3"]:  # a sanitizer alone needs more memory
+        before = t.check("m.dve", "--threads", threads, "--memory", "16M", "--checkpoint", "c" + threads + ",0.01",
+                         "--max-visits", "220000", "--compiler", "tcc", status=3)
+        assert before["store_in_use"] == "tree", before["moves"]
+        assert t.check("m.dve", "--resume", "c" + threads, "--memory", "1G")["states"]["stored"] == 22 ** 4
+
+
+def check_resume_compares_headers(t):
+    t.file("m.c", '#include "n.h"\n' + C_MODEL)
+    t.file("n.h", '#include "flags.h"\n')
+    t.file("flags.h", "#define FLAGS 0\n")
+    t.run("check", "m.c", "--checkpoint", "c,0.000001", "--max-visits", "400", status=3)
+    assert t.check("m.c", "--resume", "c")["states"]["stored"] == 900
+    t.file("flags.h", "#define FLAGS 0\n#define CRASH\n")
+    t.error("check", "m.c", "--resume", "c", says="other headers")
+
+
+def check_reduced_states_at_a_depth_limit(t):
+    answer = t.check(t.file("m.pml", WORKERS), "--reduce", "por:always", "--max-depth", "6", "--threads", "2", status=3)
+    counted = [n for n in answer["reduced"].values() if isinstance(n, int)]
+    assert 0 < max(counted) < 10 * answer["states"]["stored"], answer["reduced"]
+
+
 # ---- who gets threads ---------------------------------------------------------------------
 
 

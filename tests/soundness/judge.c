@@ -217,6 +217,7 @@ static bool judge_whole(struct judge *j, const struct table *t,
     return false;
   j->counting->whole++;
   j->counting->forgetting += options->forget.kind != NULL;
+  j->counting->partitioned += options->forget.kind != NULL && options->parallel.partitions > 0;
   j->counting->forgot += f->forgetting.states > 0;
   j->counting->revisited += f->visited > t->n_states;
   if (options->forget.kind != NULL)
@@ -368,6 +369,16 @@ static const char *judge_rebuilt(const struct judge_count *c) {
   return NULL;
 }
 
+/* Each of up to five partitions of some twenty states needs room of its own, so small caches
+ * give up more often than in a sequential search. Every repetition counts. */
+static const char *judge_partitioned(const struct judge_count *c) {
+  if (!at_most(c->tree, c->forgetting, 85) || !at_most(c->visits, c->forgetting, 1))
+    return "too many parallel searches with a cache gave up";
+  if (at_most(c->forgot, c->forgetting, 35) || at_most(c->revisited, c->forgetting, 20))
+    return "too few parallel searches forgot states and expanded them again";
+  return NULL;
+}
+
 const char *judge_counts(const struct judge *j, bool of_all) {
   const struct judge_count *c = &j->count;
   print_counts(c);
@@ -376,6 +387,8 @@ const char *judge_counts(const struct judge *j, bool of_all) {
     return why;
   if (c->chose > 200 && at_most(c->fewer, c->chose, 15))
     return "too few searches that chose events met fewer states";
+  if (c->partitioned >= 400)
+    return judge_partitioned(c);
   if (!of_all || c->forgetting < 2000 || c->cycle_possible < 200)
     return NULL;
   if (!at_most(c->tree, c->forgetting, 18))

@@ -9,6 +9,7 @@
  * not. */
 struct judge_count {
   uint64_t whole, forgetting; /* of them those that may forget */
+  uint64_t partitioned;       /* of those, the parallel ones */
   uint64_t forgot, revisited; /* of these such as did, and such as expanded states again */
   uint64_t tree, visits;      /* gave up: the tree is larger than the cache, many visits */
   uint64_t saved;             /* and resumed */

@@ -1,0 +1,65 @@
+/* headers.c - finds a model's own headers by the text of its #include lines. See headers.h.
+ *
+ * Conditions are not evaluated, so a header may count although it is skipped. One whose name
+ * comes from a macro is missed.
+ */
+#include "driver/load/headers.h"
+
+#include <string.h>
+#include <sys/stat.h>
+#include <xxhash.h>
+
+struct headers {
+  struct arena *arena;
+  const struct source *model;
+  struct {
+    const struct source **at;
+    uint32_t n, capacity;
+  } found;
+};
+
+/* Reads the file of this name from the folder of another one. False: it is not there. */
+static bool add_beside(struct headers *h, const struct source *other, const char *name,
+                       int length) {
+  const char *slash = strrchr(other->name, '/'), *why = NULL;
+  const int folder = slash == NULL || *name == '/' ? 0 : (int)(slash + 1 - other->name);
+  const char *path = arena_printf(h->arena, "%.*s%.*s", folder, other->name, length, name);
+  struct stat info;
+  if (strcmp(path, "-") == 0 || stat(path, &info) != 0 || !S_ISREG(info.st_mode))
+    return false;
+  for (uint32_t i = 0; i < h->found.n; i++)
+    if (source_same_file(h->found.at[i]->name, path))
+      return true;
+  const struct source *source = source_read(h->arena, path, &why);
+  if (source != NULL)
+    *ARENA_PUSH(h->arena, &h->found) = source;
+  return true;
+}
+
+static void scan(struct headers *h, const struct source *source) {
+  for (const char *at = source->text; (at = strchr(at, '#')) != NULL;) {
+    at += 1 + strspn(at + 1, " \t");
+    if (strncmp(at, "include", 7) != 0)
+      continue;
+    at += 7 + strspn(at + 7, " \t");
+    if (*at != '"' && *at != '<')
+      continue;
+    const int length = (int)strcspn(at + 1, "\">\n");
+    if (*at == '<' || !add_beside(h, source, at + 1, length))
+      add_beside(h, h->model, at + 1, length);
+  }
+}
+
+uint64_t headers_hash(const struct loaded *l) {
+  struct headers h = {.arena = l->arena, .model = l->source};
+  uint64_t hash = 0;
+  if (l->model != NULL ? l->model->embedded == NULL
+                       : !(l->language->traits & LANGUAGE_IS_PROGRAM))
+    return 0;
+  scan(&h, l->source);
+  for (uint32_t i = 0; i < h.found.n; i++) {
+    hash = XXH3_64bits_withSeed(h.found.at[i]->text, h.found.at[i]->length, hash);
+    scan(&h, h.found.at[i]);
+  }
+  return hash;
+}

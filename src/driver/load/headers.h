@@ -1,0 +1,13 @@
+/* headers.h - the user's own headers that a model in C, or its embedded C, includes.
+ *
+ * Only the C compiler reads them, so they are not part of the model's hash.
+ */
+#ifndef CAIRN_DRIVER_LOAD_HEADERS_H
+#define CAIRN_DRIVER_LOAD_HEADERS_H
+
+#include "driver/load/loaded.h"
+
+/* A hash of their contents; 0 if there are none. The model must be parsed. */
+uint64_t headers_hash(const struct loaded *);
+
+#endif
