@@ -18,7 +18,9 @@ enum {
   POOL_TOUCHED = 1 << 18 /* of these, what the budget counts */
 };
 
-static const double SPIN_SECONDS = 200e-6, WORTH_SECONDS = 40e-6;
+static const double SPIN_SECONDS = 200e-6;
+/* Less work than this is not worth sharing with threads that spin, or that sleep. */
+static const double WORTH_SPINNING = 40e-6, WORTH_SLEEPING = 400e-6;
 
 struct slot {               /* job i and thread i */
   _Atomic uint64_t claimed; /* the last turn in which the job was taken */
@@ -60,6 +62,7 @@ struct pool *pool_open(uint32_t jobs, uint32_t threads, struct budget *budget) {
   pool->budget = budget;
   pool->jobs = jobs;
   pool->threads = threads;
+  pool->spins = threads > 1 && threads <= machine_cpus("");
   pthread_mutex_init(&pool->lock, NULL);
   pthread_cond_init(&pool->begun, NULL);
   pthread_cond_init(&pool->ended, NULL);
@@ -131,7 +134,6 @@ static void start_threads(struct pool *pool) {
   pthread_attr_t attributes;
   sigset_t blocked, before;
   pool->has_started = true;
-  pool->spins = pool->threads <= machine_cpus("");
   if (pthread_attr_init(&attributes) != 0)
     return;
   pthread_attr_setstacksize(&attributes, POOL_STACK);
@@ -176,7 +178,8 @@ static double run_alone(const struct pool *pool, pool_job *job, void *context) {
 }
 
 void pool_run(struct pool *pool, pool_job *job, void *context, uint64_t work) {
-  const bool pays = work == POOL_LONG || (double)work * pool->unit_seconds >= WORTH_SECONDS;
+  const bool pays = work == POOL_LONG || (double)work * pool->unit_seconds >=
+                                             (pool->spins ? WORTH_SPINNING : WORTH_SLEEPING);
   const double seconds = pool->threads > 1 && pays ? run_together(pool, job, context)
                                                    : run_alone(pool, job, context);
   if (work != POOL_LONG && work > 0)
