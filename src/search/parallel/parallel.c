@@ -17,7 +17,6 @@ enum {
   ROUND_LEAST = 1 << 20, /* but each at least; */
   ROUND_PART = 64,       /* or this fraction of its memory, if that is less */
   BOX_BYTES = 16 << 10,  /* a box is not made smaller, where memory allows */
-  PACKED_FROM = 128,     /* bytes of a row */
   HALVES_FROM =
       4, /* partitions, from which on one half of a state decides its owner in `tree` */
   RESERVE_PART = 128, /* of the budget stays with the whole, for levels and the trail */
@@ -145,7 +144,7 @@ static bool open_team(struct team *t) {
   t->finds_cycles = (t->worker.engine->needs & ENGINE_CYCLES) != 0;
   t->worker.engine = engines[0];
   t->keeps_nodes = s->options->forget.kind != NULL;
-  t->is_packed = asked->ranks != NULL || ts_stride(s->shape) >= PACKED_FROM;
+  t->is_packed = asked->ranks != NULL || ts_stride(s->shape) >= WIRE_LONG;
   s->hash = hash_open(s->shape, s->options->seed, s->budget);
   const bool fine = transport_open(&t->transport, asked->partitions, asked->threads,
                                    asked->ranks, s->budget) &&

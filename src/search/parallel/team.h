@@ -231,6 +231,8 @@ static inline uint64_t wire_tag(uint64_t number, uint32_t nth, unsigned flags) {
 /* The most bytes that a row takes in a box, and what a box needs besides its rows. */
 size_t wire_row_bytes(const struct team *);
 enum { WIRE_HEAD = 16 };
+/* Rows of at least this many bytes are packed even within a process. */
+enum { WIRE_LONG = 128 };
 /* A hash of the bits in team.mask. */
 uint64_t wire_key(const struct team *, const uint8_t *row);
 uint32_t wire_owner(const struct team *, const uint8_t *row, uint64_t raw);

@@ -120,7 +120,7 @@ WIRE_INLINE bool send_as(struct partition *p, struct form form) {
       at = put(at, rows->parent[i], 4);
     if (form.may_ask) /* without a branch */
       at = put(at, rows->ref[i], 4 * (rows->number[i] >> 32 & WIRE_ASKS));
-    if (form.is_packed) {
+    if (form.is_packed && (to != me || stride >= WIRE_LONG)) {
       at += pack_row(p->pack, row, length, at);
     } else {
       const size_t bytes = form.is_fixed ? stride : (length + 7u) & ~7u;
@@ -175,6 +175,8 @@ WIRE_INLINE void receive_as(struct partition *p, struct inbox *in, struct form f
   const uint32_t most = soon < full ? soon : full, fixed = p->search.shape->max_bytes;
   const uint8_t *at = in->at, *const end = in->end;
   const uint64_t newest = in->newest;
+  const uint32_t packed_bytes =
+      form.is_packed && pack_header(p->pack) == 0 ? pack_bytes(p->pack) : 0;
   uint32_t i = rows->batch.n;
   for (uint8_t *row = rows_at(rows, i); i < most && at < end; i++, row += stride) {
     const uint64_t raw = load(at), tag = load(at + 8);
@@ -193,7 +195,7 @@ WIRE_INLINE void receive_as(struct partition *p, struct inbox *in, struct form f
     }
     if (form.is_packed) {
       length = pack_unrow(p->pack, at, row);
-      at += pack_size(p->pack, at);
+      at += packed_bytes > 0 ? packed_bytes : pack_size(p->pack, at);
     } else if (form.is_fixed) {
       copy(row, at, stride);
       at += stride;
@@ -218,7 +220,8 @@ WIRE_INLINE void receive_as(struct partition *p, struct inbox *in, struct form f
 }
 
 static void receive_rows(struct partition *p, struct inbox *in) {
-  const struct form form = form_of(p);
+  struct form form = form_of(p);
+  form.is_packed &= in->from != p->me || p->arrived.batch.stride >= WIRE_LONG;
   const uint32_t from = p->arrived.batch.n;
   if (form.is_packed || form.has_node || form.may_ask)
     receive_as(p, in, form);
