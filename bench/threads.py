@@ -34,12 +34,12 @@ import public
 LARGE = ("at.4", "bopdp.5", "elevator2.3", "iprotocol.4", "lifts.7", "lup.4", "needham.4", "rether.6", "train-gate.6")
 REDUCED = ("at.4", "bakery.6", "elevator2.3", "fischer.6", "iprotocol.5")
 HUGE = ("at.5", "szymanski.5", "lamport.7")
-PROMELA = ("at.4", "iprotocol.4", "elevator2.3", "szymanski.4")
+PROMELA = ("at.4", "iprotocol.4", "szymanski.4")
 CACHED = ("at.2", "bakery.4", "bopdp.2", "firewire_tree.4", "gear.2", "iprotocol.2", "lamport_nonatomic.3",
           "needham.3", "peterson.3", "plc.2")
 SPIN_MODES = {"BFS_PAR": (["-DBFS_PAR"], ["-u2", "-w26"]),
               "NCORE": (["-DNCORE=2", "-DMEMLIM=8192", "-DVMAX=512"], ["-w26", "-m10000000"])}
-SPIN_SECONDS = 120
+SPIN_SECONDS = 40
 
 Row = dict[str, str | float | int]
 Report = dict[str, Any]
