@@ -10,6 +10,7 @@
  */
 #include "base/diag.h"
 
+#include "base/clean.h"
 #include "base/terminal.h"
 #include "base/utf8.h"
 
@@ -85,6 +86,20 @@ __attribute__((format(printf, 2, 0))) static const char *format_text(struct aren
   return arena_text(arena, text, strlen(text));
 }
 
+/* A lexer may point at only the first byte of the character. */
+static void hint_at_lookalike(struct diag *diag, struct span span) {
+  enum { MOST = 80 };
+  if (span.source == NULL || span.begin >= span.source->length || span.end - span.begin > MOST)
+    return;
+  uint32_t end = span.end < span.source->length ? span.end : span.source->length;
+  for (end += end == span.begin;
+       end < span.source->length && !utf8_begins(span.source->text[end]);)
+    end++;
+  const char *sentence = clean_lookalike(span.source->text + span.begin, end - span.begin);
+  if (sentence != NULL)
+    diag_hint(diag, "%s", sentence);
+}
+
 void diag_add(struct diag *diag, enum diag_severity severity, struct span span,
               const char *format, ...) {
   diag->n[severity]++;
@@ -105,6 +120,8 @@ void diag_add(struct diag *diag, enum diag_severity severity, struct span span,
   *diag->end = message;
   diag->end = &message->next;
   diag->last = message;
+  if (severity == DIAG_ERROR)
+    hint_at_lookalike(diag, span);
 }
 
 void diag_hint(struct diag *diag, const char *format, ...) {

@@ -6,6 +6,7 @@
  */
 #include "base/source.h"
 
+#include "base/clean.h"
 #include "base/clock.h"
 #include "base/utf8.h"
 
@@ -57,7 +58,7 @@ struct input { /* a file being read */
   int file;
   uint64_t device, inode;
   char *at;
-  size_t length, capacity; /* capacity leaves room for a NUL */
+  size_t length, capacity; /* capacity leaves room for a newline and a NUL */
 };
 
 static const char *no_model(const struct stat *status) {
@@ -87,7 +88,7 @@ static bool wait_for_input(int file) {
 static bool read_all(struct arena *arena, struct input *in, const char **why) {
   for (;;) {
     if (in->length == in->capacity && in->capacity <= SOURCE_MAX) {
-      char *larger = arena_alloc(arena, 2 * in->capacity + 1);
+      char *larger = arena_alloc(arena, 2 * in->capacity + 2);
       memcpy(larger, in->at, in->length);
       in->at = larger;
       in->capacity *= 2;
@@ -124,7 +125,7 @@ static bool read_input(struct arena *arena, struct input *in, const char **why) 
   in->inode = status.st_ino;
   /* One byte more than the file, so that its end is seen without growing. */
   in->capacity = S_ISREG(status.st_mode) ? (size_t)status.st_size + 1 : (size_t)64 << 10;
-  in->at = arena_alloc(arena, in->capacity + 1);
+  in->at = arena_alloc(arena, in->capacity + 2);
   return read_all(arena, in, why);
 }
 
@@ -134,7 +135,29 @@ static struct source *add_read(struct arena *arena, struct source *source) {
   return source;
 }
 
+static struct source *make_clean(struct arena *arena, const char *name, struct clean_text text,
+                                 const char **why) {
+  bool changed = false;
+  *why = clean_text(arena, &text, &changed);
+  if (*why != NULL)
+    return NULL;
+  struct source *source = source_make(arena, name, text.at, (uint32_t)text.length);
+  source->was_cleaned = changed;
+  return source;
+}
+
+struct source *source_make_clean(struct arena *arena, const char *name, const char *text,
+                                 uint32_t length, const char **why) {
+  char *copy = memcpy(arena_alloc(arena, (size_t)length + 2), text, length);
+  return make_clean(arena, name, (struct clean_text){copy, length}, why);
+}
+
 struct source *source_read(struct arena *arena, const char *path, const char **why) {
+  return source_read_as(arena, path, false, why);
+}
+
+struct source *source_read_as(struct arena *arena, const char *path, bool exact,
+                              const char **why) {
   struct arena *outer = arena_outer(arena);
   const struct source *known = outer == NULL ? NULL : source_of_name(outer, path);
   if (known != NULL) {
@@ -158,8 +181,13 @@ struct source *source_read(struct arena *arena, const char *path, const char **w
     return NULL;
   }
   in.at[in.length] = '\0';
+  const char *name = standard ? "<stdin>" : path;
   struct source *source =
-      source_make(arena, standard ? "<stdin>" : path, in.at, (uint32_t)in.length);
+      exact ? source_make(arena, name, in.at, (uint32_t)in.length)
+            : make_clean(arena, name, (struct clean_text){in.at, in.length}, why);
+  if (source == NULL)
+    return NULL;
+  source->is_exact = exact;
   source->device = in.device;
   source->inode = in.inode;
   return add_read(arena, source);

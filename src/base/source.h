@@ -16,6 +16,8 @@ struct source {
   uint32_t n_lines;
   const struct source *earlier; /* of those that were read from files into the same arena */
   uint64_t device, inode;       /* of that file */
+  bool was_cleaned;             /* and that changed it */
+  bool is_exact; /* it was not cleaned, nor are the files that it includes to be */
 };
 
 struct span {
@@ -33,6 +35,12 @@ struct source *source_make(struct arena *, const char *name, const char *text, u
  * *why (arena-owned) if it cannot be read, is no regular text, or is too long. What the outer
  * arena has read is taken from there, since the file may have changed or been a pipe. */
 struct source *source_read(struct arena *, const char *path, const char **why);
+/* That makes the text clean (clean.h). `exact`: it does not, as in releases whose trails and
+ * checkpoints hold a hash of the bytes. */
+struct source *source_read_as(struct arena *, const char *path, bool exact, const char **why);
+/* As source_make(), of a clean copy. NULL with a message in *why. */
+struct source *source_make_clean(struct arena *, const char *name, const char *text,
+                                 uint32_t length, const char **why);
 
 /* The text that was read into this arena from a file of this name, or NULL. */
 const struct source *source_of_name(struct arena *, const char *name);

@@ -13,6 +13,7 @@
 #include "lang/ltl/translate.h"
 
 #include <string.h>
+#include <sys/stat.h>
 
 struct work {
   const struct options *o;
@@ -110,6 +111,25 @@ static bool from_file(struct work *w) {
   return true;
 }
 
+/* By its extension, or by its first line. The name of any other file stays a formula. */
+static bool names_automaton(struct work *w) {
+  const char *word = w->o->operand[0], *why = NULL;
+  struct stat info;
+  if (language_is_automaton(word))
+    return true;
+  if (strcmp(word, "-") == 0 || stat(word, &info) != 0 || !S_ISREG(info.st_mode))
+    return false;
+  const struct source *source = source_read(w->loaded.arena, word, &why);
+  if (source != NULL && language_find_word(source, "HOA", 0) != 0 &&
+      strstr(source->text, "--BODY--") != NULL)
+    return true;
+  diag_warning(w->loaded.diag, (struct span){0},
+               "'%.200s' is read as a formula: the file of this name holds no HOA automaton",
+               word);
+  diag_hint(w->loaded.diag, "to translate a formula in a file, write \"$(cat FILE)\"");
+  return false;
+}
+
 static bool run(struct work *w) {
   jmp_buf at;
   if (setjmp(at) != 0) {
@@ -118,7 +138,7 @@ static bool run(struct work *w) {
   }
   arena_guard(w->loaded.arena, &at);
   w->how = how(w->o);
-  const bool fine = language_is_automaton(w->o->operand[0]) ? from_file(w) : from_formula(w);
+  const bool fine = names_automaton(w) ? from_file(w) : from_formula(w);
   arena_guard(w->loaded.arena, NULL);
   return fine;
 }

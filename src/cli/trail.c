@@ -116,27 +116,20 @@ static bool is_no_trail(struct show *s) {
                      own == NULL ? "" : ", since the trail records its own options");
 }
 
-/* The same where invariants are read with the model. */
-static bool load_asked(struct show *s) {
-  return (loaded_open_again(&s->loaded, s->file.invariant, s->file.n_invariants) &&
-          loaded_hash(&s->loaded) == s->file.model_hash) ||
-         is_no_trail(s);
-}
-
 /* A trail's invariants may name what only another model has: then it is that
  * model's trail, and no mistake of this one. But the hash covers them before any formula or
  * automaton, so with these they are read as the search read them. */
-static bool load_model(struct show *s) {
+static bool parse_model(struct show *s, bool *is_same) {
   struct loaded *l = &s->loaded;
-  l->how.unrevised = s->file.merging == TS_MERGE_LEGACY;
-  l->how.asked = s->file.invariant;
-  l->how.n_asked = s->file.n_invariants;
   const bool has_claims = l->how.n_formulas + l->how.n_claims > 0;
   const uint32_t n_read = has_claims ? s->file.n_invariants : 0;
   if (!loaded_parse(l, s->file.invariant, n_read))
     return false;
-  if (!loaded_is_compiled(l))
-    return load_asked(s);
+  if (!loaded_is_compiled(l)) {
+    *is_same = loaded_open_again(l, s->file.invariant, s->file.n_invariants) &&
+               loaded_hash(l) == s->file.model_hash;
+    return true;
+  }
   struct diag *quiet = diag_open(l->arena);
   bool same = true;
   for (uint32_t i = n_read; same && i < s->file.n_invariants; i++) {
@@ -145,8 +138,37 @@ static bool load_model(struct show *s) {
         l->language, l->model, quiet,
         source_make(l->arena, "--invariant", text, (uint32_t)strlen(text)));
   }
-  if (!same || (l->model->hash != s->file.model_hash && !old_trail_matches(&s->file, l)))
+  *is_same = same && (l->model->hash == s->file.model_hash || old_trail_matches(&s->file, l));
+  return true;
+}
+
+/* The model's text, or one that was read after it. */
+static bool was_cleaned(const struct loaded *l) {
+  const struct source *source = *arena_sources(l->arena);
+  while (source != NULL && source != l->source && !source->was_cleaned)
+    source = source->earlier;
+  return source != NULL && source->was_cleaned;
+}
+
+/* Earlier releases hashed the bytes of a file, with whatever line ends it had. */
+static bool load_model(struct show *s) {
+  struct loaded *l = &s->loaded;
+  bool is_same = false;
+  l->how.unrevised = s->file.merging == TS_MERGE_LEGACY;
+  l->how.asked = s->file.invariant;
+  l->how.n_asked = s->file.n_invariants;
+  if (!parse_model(s, &is_same))
+    return false;
+  if (!is_same && was_cleaned(l) && strcmp(l->path, "-") != 0) {
+    l->diag = diag_open(l->arena);
+    l->how.is_exact = l->is_silent = true;
+    is_same = parse_model(s, &is_same) && is_same;
+    l->is_silent = false;
+  }
+  if (!is_same)
     return is_no_trail(s);
+  if (!loaded_is_compiled(l))
+    return true;
   /* Formats 1 and 2 number the actions of a layout with all process slots. */
   l->places = s->file.format < 3 && s->file.places == 0 ? IR_MAX_LIVE : s->file.places;
   l->reductions = s->file.merges ? IR_MERGE : 0;

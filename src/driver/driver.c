@@ -101,7 +101,7 @@ static bool load(struct driver *d) {
       return job_refuse(&d->job, why);
     if (d->checkpoint.resume != NULL) {
       l->merging = (enum ts_merging)d->checkpoint.stage.merging;
-      l->how.unrevised = l->merging == TS_MERGE_LEGACY;
+      l->how.is_exact = l->how.unrevised = l->merging == TS_MERGE_LEGACY;
     }
     d->outcome->strategy = d->plan.methods.strategy_text;
     d->outcome->reduce = d->plan.methods.reduce_text;

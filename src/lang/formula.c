@@ -10,6 +10,7 @@
 #include "lang/ltl/parse.h"
 
 #include <string.h>
+#include <strings.h>
 #include <xxhash.h>
 
 #define FORMULA_WIDTH 200u /* bytes of a formula that are shown */
@@ -131,7 +132,7 @@ bool language_read_claims(struct arena *arena, struct diag *diag,
     const char *why = NULL, *path = how->claim[i];
     if (!language_is_automaton(path))
       continue;
-    const struct source *source = source_read(arena, path, &why);
+    const struct source *source = source_read_as(arena, path, how->is_exact, &why);
     if (source == NULL)
       diag_error(diag, (struct span){0}, "%s: %s", path, why);
     if (source == NULL || !take(arena, diag, source, atoms, claims, false))
@@ -183,5 +184,5 @@ bool language_add_automaton(const struct language *language, struct ir_model *mo
 
 bool language_is_automaton(const char *name) {
   const size_t length = strlen(name);
-  return length > 4 && strcmp(name + length - 4, ".hoa") == 0;
+  return length > 4 && strcasecmp(name + length - 4, ".hoa") == 0;
 }

@@ -4,6 +4,7 @@
 #include "base/seam.h"
 
 #include <string.h>
+#include <strings.h>
 
 static const struct seam_function functions[] = {
     SEAM(language, recognises, 0),
@@ -21,7 +22,7 @@ static bool has_ending(const char *path, const char *endings) {
   size_t length = strlen(path);
   for (const char *at = endings; *at != '\0';) {
     size_t ending = strcspn(at, " ");
-    if (length > ending && strncmp(path + length - ending, at, ending) == 0)
+    if (length > ending && strncasecmp(path + length - ending, at, ending) == 0)
       return true;
     at += ending;
     at += strspn(at, " ");

@@ -40,6 +40,7 @@ struct language_options {
   bool lists;        /* and will often list the states before one, not only count them */
   const struct cairn_model *functions; /* of models in C: there already; NULL: see the text */
   uint32_t token_bits; /* nets: of places without a proven bound; 0: the least */
+  bool is_exact;       /* files are read as they are, without cleaning (base/source.h) */
   bool unrevised; /* read by revision 0 of the language's rules, for a trail or a checkpoint
                    * that was written under it; see ir_model.is_revised */
 };

@@ -5,9 +5,11 @@
 """
 
 import json
+import lzma
 import shutil
 import signal
 import sys
+from pathlib import Path
 
 import mpirun
 from harness import ENDLESS, MIXED, main
@@ -136,6 +138,14 @@ def check_output_is_plain_and_a_missing_option_is_named(t):
     assert finish(start(t, [2, "m.dve", "--resume", "c"]), 0)[0].startswith("verified")
     t.environment.update(OMPI_COMM_WORLD_SIZE="2", OMPI_COMM_WORLD_RANK="0")
     assert "add --mpi" in t.run("check", "m.dve").stderr
+
+
+def check_a_stored_set_resumes(t):
+    """Stopped after 400 states of a 13 x 11 x 7 grid."""
+    for file in Path(t.source, "tests/compat/golden/checkpoint17").glob("*.xz"):
+        (t.folder / file.stem).write_bytes(lzma.decompress(file.read_bytes()))
+    answer = check(t, 2, "grid.dve", "--resume", "set")
+    assert (answer["states"]["stored"], answer["events"], answer["verdict"]) == (1001, 3003, "verified"), answer
 
 
 def check_memory(t):

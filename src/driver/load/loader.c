@@ -164,11 +164,13 @@ static bool read_source(struct loaded *l) {
   if (given != NULL) {
     l->how.functions = given->functions;
     l->language = given->language;
-    l->source =
-        source_make(l->arena, l->path, given->text == NULL ? "" : given->text, given->length);
-    return true;
+    const char *text = given->text == NULL ? "" : given->text;
+    l->source = l->how.is_exact
+                    ? source_make(l->arena, l->path, text, given->length)
+                    : source_make_clean(l->arena, l->path, text, given->length, &why);
+    return l->source != NULL || loaded_fail(l, 2, "%s: %s", l->path, why);
   }
-  l->source = source_read(l->arena, l->path, &why);
+  l->source = source_read_as(l->arena, l->path, l->how.is_exact, &why);
   if (l->source == NULL)
     return loaded_fail(l, clock_stop_requested() ? 3 : 2, "%s: %s", l->path, why);
   l->language = language_of_file(l->path);
@@ -234,7 +236,8 @@ static bool add_claims(struct loaded *l) {
   for (uint32_t i = 0; i < l->how.n_claims; i++) {
     if (!language_is_automaton(l->how.claim[i]))
       continue;
-    const struct source *source = source_read(l->arena, l->how.claim[i], &why);
+    const struct source *source =
+        source_read_as(l->arena, l->how.claim[i], l->how.is_exact, &why);
     if (source == NULL)
       return loaded_fail(l, 2, "%s: %s", l->how.claim[i], why);
     if (!language_add_automaton(l->language, l->model, l->diag, source))

@@ -29,6 +29,19 @@ static const struct sign signs[] = {
     {"@", LTL_T_JOIN, LTL_TRUE},
 };
 
+/* Those of books and slides. A name ends before them. */
+static const struct sign symbols[] = {
+    {"□", LTL_T_UNARY, LTL_ALWAYS},      {"◻", LTL_T_UNARY, LTL_ALWAYS},
+    {"☐", LTL_T_UNARY, LTL_ALWAYS},      {"◇", LTL_T_UNARY, LTL_EVENTUALLY},
+    {"◊", LTL_T_UNARY, LTL_EVENTUALLY},  {"♢", LTL_T_UNARY, LTL_EVENTUALLY},
+    {"⋄", LTL_T_UNARY, LTL_EVENTUALLY},  {"○", LTL_T_UNARY, LTL_NEXT},
+    {"◯", LTL_T_UNARY, LTL_NEXT},        {"¬", LTL_T_NOT, LTL_NOT},
+    {"∧", LTL_T_BINARY, LTL_AND},        {"∨", LTL_T_BINARY, LTL_OR},
+    {"→", LTL_T_BINARY, LTL_IMPLIES},    {"⇒", LTL_T_BINARY, LTL_IMPLIES},
+    {"↔", LTL_T_BINARY, LTL_EQUIVALENT}, {"⇔", LTL_T_BINARY, LTL_EQUIVALENT}};
+
+static const char no_break[] = "\u00A0";
+
 static const struct sign words[] = {
     {"U", LTL_T_BINARY, LTL_UNTIL},
     {"until", LTL_T_BINARY, LTL_UNTIL},
@@ -49,6 +62,22 @@ static const struct sign words[] = {
 
 static bool is_of_word(char c) {
   return isalnum((unsigned char)c) || c == '_' || c == '$' || ((unsigned char)c & 0x80) != 0;
+}
+
+static bool stands_at(const struct source *s, uint32_t from, const char *text) {
+  return s->length - from >= strlen(text) && memcmp(s->text + from, text, strlen(text)) == 0;
+}
+
+static const struct sign *sign_at(const struct source *s, uint32_t from,
+                                  const struct sign *sign, size_t n) {
+  for (size_t i = 0; i < n; i++)
+    if (stands_at(s, from, sign[i].text))
+      return &sign[i];
+  return NULL;
+}
+
+static const struct sign *symbol_at(const struct source *s, uint32_t from) {
+  return (s->text[from] & 0x80) == 0 ? NULL : sign_at(s, from, symbols, COUNT(symbols));
 }
 
 /* After a comment that begins at `from`, or `from` if none does. */
@@ -72,7 +101,7 @@ static uint32_t skip_blank(const struct source *s, uint32_t from) {
     uint32_t to = from;
     while (to < s->length && isspace((unsigned char)s->text[to]))
       to++;
-    to = skip_comment(s, to);
+    to = stands_at(s, to, no_break) ? to + (uint32_t)strlen(no_break) : skip_comment(s, to);
     if (to == from)
       return to;
     from = to;
@@ -86,7 +115,8 @@ bool ltl_token_spells(const struct source *s, struct ltl_token t, const char *te
 
 static struct ltl_token word_at(const struct source *s, uint32_t from) {
   struct ltl_token t = {.kind = LTL_T_WORD, .begin = from, .end = from};
-  while (t.end < s->length && is_of_word(s->text[t.end]))
+  while (t.end < s->length && is_of_word(s->text[t.end]) && symbol_at(s, t.end) == NULL &&
+         !stands_at(s, t.end, no_break))
     t.end++;
   for (size_t i = 0; i < COUNT(words); i++)
     if (ltl_token_spells(s, t, words[i].text)) {
@@ -109,14 +139,13 @@ struct ltl_token ltl_token_at(const struct source *s, uint32_t from) {
   from = skip_blank(s, from);
   if (from >= s->length)
     return (struct ltl_token){.kind = LTL_T_END, .begin = s->length, .end = s->length};
-  if (is_of_word(s->text[from]))
+  const struct sign *sign = symbol_at(s, from);
+  if (sign == NULL && is_of_word(s->text[from]))
     return word_at(s, from);
   if (s->text[from] == '"' || s->text[from] == '\'')
     return quoted_at(s, from);
-  for (size_t i = 0; i < COUNT(signs); i++) {
-    const uint32_t length = (uint32_t)strlen(signs[i].text);
-    if (s->length - from >= length && memcmp(s->text + from, signs[i].text, length) == 0)
-      return (struct ltl_token){signs[i].kind, signs[i].op, from, from + length};
-  }
+  sign = sign != NULL ? sign : sign_at(s, from, signs, COUNT(signs));
+  if (sign != NULL)
+    return (struct ltl_token){sign->kind, sign->op, from, from + (uint32_t)strlen(sign->text)};
   return (struct ltl_token){.kind = LTL_T_SIGN, .begin = from, .end = from + 1};
 }

@@ -30,13 +30,27 @@ static struct span span_of(const struct parser *p, uint32_t begin, uint32_t end)
   return (struct span){p->source, begin, end};
 }
 
+/* Where no model gives names a meaning, G and F before an operand are operators, as in GF a. */
+static struct ltl_token token_at(const struct parser *p, uint32_t from) {
+  const struct ltl_token t = ltl_token_at(p->source, from);
+  const char *text = p->source->text + t.begin;
+  if (p->reader != NULL || t.kind != LTL_T_WORD || strspn(text, "GFX") != t.end - t.begin)
+    return t;
+  const enum ltl_token_kind next = ltl_token_at(p->source, t.end).kind;
+  if (next != LTL_T_WORD && next != LTL_T_QUOTED && next != LTL_T_OPEN && next != LTL_T_NOT &&
+      next != LTL_T_UNARY)
+    return t;
+  const enum ltl_op op = *text == 'G' ? LTL_ALWAYS : *text == 'F' ? LTL_EVENTUALLY : LTL_NEXT;
+  return (struct ltl_token){LTL_T_UNARY, op, t.begin, t.begin + 1};
+}
+
 static void take(struct parser *p) {
   p->end = p->token.end;
-  p->token = ltl_token_at(p->source, p->token.end);
+  p->token = token_at(p, p->token.end);
 }
 
 static struct ltl_token after(const struct parser *p, struct ltl_token t) {
-  return ltl_token_at(p->source, t.end);
+  return token_at(p, t.end);
 }
 
 static struct ltl_node *refuse(struct parser *p, struct ltl_token t, const char *what) {
@@ -319,7 +333,7 @@ static struct ltl_node *parse_operand(struct parser *p) {
 static void check_implication(struct parser *p, const struct ltl_node *root) {
   if (root->op != LTL_IMPLIES || root->a->op != LTL_ALWAYS || root->a->grouped)
     return;
-  const bool signs = p->source->text[root->a->span.begin] == '[';
+  const bool signs = p->source->text[root->a->span.begin] != 'a';
   const char *always = signs ? "[]" : "always";
   const char *implies = signs ? "->" : "implies";
   diag_warning(p->diag, root->span,
@@ -339,6 +353,20 @@ static void hint_at_letters(struct parser *p) {
     }
 }
 
+/* No model refuses a proposition that was meant as a formula of another notation. */
+static void check_proposition(struct parser *p, uint32_t i) {
+  const char *text = p->formula->atom[i], *after_letters = text + strspn(text, "GFX");
+  const bool is_glued = after_letters > text && islower((unsigned char)*after_letters) &&
+                        !isalpha((unsigned char)after_letters[1]);
+  const bool has_sign = strpbrk(text, "(\"") == NULL &&
+                        (strpbrk(text, "&|~") != NULL || strstr(text, "=>") != NULL);
+  if (!is_glued && !has_sign)
+    return;
+  diag_warning(p->diag, p->formula->place[i], "this is read as one proposition");
+  diag_hint(p->diag, is_glued ? "write a space after an operator, as in G F a"
+                              : "the operators of formulas are && || ! -> and <->");
+}
+
 struct ltl_formula *ltl_parse(struct arena *arena, struct diag *diag,
                               const struct source *source, const struct ltl_reader *reader) {
   struct parser p = {.arena = arena, .diag = diag, .source = source, .reader = reader};
@@ -348,15 +376,18 @@ struct ltl_formula *ltl_parse(struct arena *arena, struct diag *diag,
     return NULL;
   }
   p.formula = ARENA_NEW(arena, struct ltl_formula);
-  p.token = ltl_token_at(source, 0);
+  p.token = token_at(&p, 0);
   struct ltl_node *root = parse_binary(&p, 1);
   if (root != NULL && p.token.kind != LTL_T_END)
     root = refuse(&p, p.token, "an operator");
   if (root == NULL) {
-    hint_at_letters(&p);
+    if (reader != NULL)
+      hint_at_letters(&p);
     return NULL;
   }
   check_implication(&p, root);
+  for (uint32_t i = 0; i < p.formula->n_atoms && reader == NULL; i++)
+    check_proposition(&p, i);
   p.formula->root = root;
   return p.formula;
 }

@@ -17,10 +17,12 @@
 enum {
   SAMPLE = 4096, /* states */
   EACH = 16,     /* of them for each partition at least, or the whole state is hashed */
-  EVEN = 3,      /* the fullest partition has at most one part in this many above the mean */
   MIXING = 5,    /* the bytes change at least once in this many events */
   MOST_TRIES = 256
 };
+
+/* A half has far more values in a large search than in the sample, so it evens out. */
+static const double EVEN = 1.0 / 3, EVEN_HALF = 1;
 
 struct choice {
   struct team *team;
@@ -50,8 +52,8 @@ static void count_changes(struct choice *c) {
   }
 }
 
-/* Of states [from, to) of the sample. */
-static bool spreads(const struct choice *c, uint32_t from, uint32_t to) {
+/* Whether no partition gets more of states [from, to) than the mean and this fraction of it. */
+static bool spreads(const struct choice *c, uint32_t from, uint32_t to, double above) {
   const uint32_t n = c->team->transport.n;
   uint32_t most = 0;
   memset(c->load, 0, n * sizeof *c->load);
@@ -61,11 +63,12 @@ static bool spreads(const struct choice *c, uint32_t from, uint32_t to) {
     most = load > most ? load : most;
   }
   const double mean = (double)(to - from) / n;
-  return most <= mean + fmax(mean / EVEN, 3 * sqrt(mean)); /* or what chance explains */
+  return most <= mean + fmax(mean * above, 3 * sqrt(mean)); /* or what chance explains */
 }
 
 static bool is_even(const struct choice *c) {
-  return spreads(c, 0, c->sample.n / 2) && spreads(c, c->sample.n / 2, c->sample.n);
+  const uint32_t half = c->sample.n / 2;
+  return spreads(c, 0, half, EVEN) && spreads(c, half, c->sample.n, EVEN);
 }
 
 static int compare(const void *a, const void *b) {
@@ -91,7 +94,7 @@ static bool take_larger_half(struct choice *c) {
   const uint32_t front = take_half(c, true);
   if (take_half(c, false) < front)
     take_half(c, true);
-  return is_even(c);
+  return spreads(c, 0, c->sample.n, EVEN_HALF);
 }
 
 /* False: no small set of bytes spreads the sample. */

@@ -169,7 +169,9 @@ static void read_included(struct promela_lower *l, const char *text, const char 
         arena_printf(l->arena, "%.*s%.*s", *name == '/' ? 0 : folder, beside, length, name);
     if (source_of_name(l->arena, path) != NULL)
       continue;
-    const struct source *file = source_read(l->arena, path, &why);
+    const struct source *file = source_read_as(
+        l->arena, path,
+        (*arena_sources(l->arena)) != NULL && (*arena_sources(l->arena))->is_exact, &why);
     if (file == NULL)
       continue;
     const char *included = arena_text(l->arena, file->text, file->length);

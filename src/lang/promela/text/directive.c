@@ -36,7 +36,7 @@ bool promela_pp_enter(struct promela_preprocessor *pp, const struct source *sour
   struct promela_file *file = ARENA_PUSH(pp->arena, &pp->files);
   file->lexer = (struct promela_lexer){.source = source, .diag = pp->diag, .arena = pp->texts};
   file->n_conditions = pp->conditions.n;
-  /* A mark of Unicode editors. */
+  /* An exact text still has its byte order mark. */
   if (source->length >= 3 && memcmp(source->text, "\xEF\xBB\xBF", 3) == 0)
     file->lexer.at = 3;
   return true;
@@ -165,7 +165,7 @@ static void include_file(struct promela_preprocessor *pp, const struct promela_t
     return;
   }
   const char *why = NULL;
-  const struct source *source = source_read(pp->kept, path, &why);
+  const struct source *source = source_read_as(pp->kept, path, span.source->is_exact, &why);
   if (source == NULL)
     promela_pp_fail(pp, span, "cannot read '%.200s': %s", path, why);
   else

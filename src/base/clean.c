@@ -1,0 +1,109 @@
+/* clean.c - byte order marks, UTF-16, line ends and look-alike characters. See clean.h. */
+#include "base/clean.h"
+
+#include <iconv.h>
+#include <string.h>
+#include <strings.h>
+
+static bool begins(const struct clean_text *t, const char *bytes, size_t n) {
+  return t->length >= n && memcmp(t->at, bytes, n) == 0;
+}
+
+/* By the byte order mark, or by the zeros in two ASCII characters. NULL: UTF-8. */
+static const char *encoding_of(const struct clean_text *t) {
+  const unsigned char *b = (const unsigned char *)t->at;
+  if (begins(t, "\xFF\xFE\0\0", 4))
+    return "UTF-32LE";
+  if (begins(t, "\0\0\xFE\xFF", 4))
+    return "UTF-32BE";
+  if (begins(t, "\xFF\xFE", 2) ||
+      (t->length >= 4 && b[0] != 0 && b[0] < 0x7F && b[1] == 0 && b[2] != 0 && b[3] == 0))
+    return "UTF-16LE";
+  if (begins(t, "\xFE\xFF", 2) ||
+      (t->length >= 4 && b[0] == 0 && b[1] != 0 && b[1] < 0x7F && b[2] == 0 && b[3] != 0))
+    return "UTF-16BE";
+  return NULL;
+}
+
+static bool convert(struct arena *arena, struct clean_text *t, const char *encoding) {
+  const size_t room = t->length / 2 * 3;
+  char *in = t->at, *const made = arena_alloc(arena, room + 2), *out = made;
+  size_t in_left = t->length, out_left = room;
+  iconv_t converter = iconv_open("UTF-8", encoding);
+  if ((intptr_t)converter == -1)
+    return false;
+  const bool fine = iconv(converter, &in, &in_left, &out, &out_left) != (size_t)-1;
+  iconv_close(converter);
+  *t = (struct clean_text){made, room - out_left};
+  return fine;
+}
+
+static void cut(struct clean_text *t, char *at, size_t n) {
+  t->length -= n;
+  memmove(at, at + n, t->length - (size_t)(at - t->at));
+}
+
+/* An XML declaration that names the former encoding would mislead the parser. */
+static void declare_utf8(struct clean_text *t) {
+  const char *end = begins(t, "<?xml", 5) ? memchr(t->at, '>', t->length) : NULL;
+  for (char *at = t->at; end != NULL && at + 6 < end; at++)
+    if (strncasecmp(at, "UTF-16", 6) == 0 || strncasecmp(at, "UTF-32", 6) == 0) {
+      memcpy(at, "UTF-8", 5); /* NOLINT(bugprone-not-null-terminated-result): within the text */
+      cut(t, at + 5, at[6] == '"' || at[6] == '\'' || at + 8 >= end ? 1 : 3);
+      return;
+    }
+}
+
+static void mend_lines(struct clean_text *t) {
+  size_t n = 0;
+  for (size_t i = 0; i < t->length; i++)
+    if (t->at[i] != '\r' || i + 1 == t->length || t->at[i + 1] != '\n')
+      t->at[n++] = t->at[i];
+  size_t end = n;
+  while (end > 0 && strchr(" \t\r\n", t->at[end - 1]) != NULL)
+    end--;
+  while (end > 0 && end < n && t->at[end] != '\n' &&
+         t->at[end] != '\r') /* the line keeps its blanks */
+    end++;
+  t->length = end;
+  if (end > 0)
+    t->at[t->length++] = '\n';
+}
+
+const char *clean_text(struct arena *arena, struct clean_text *t, bool *changed) {
+  const char *encoding = encoding_of(t);
+  const size_t length = t->length;
+  const bool had_newline = length == 0 || t->at[length - 1] == '\n';
+  if (encoding != NULL && !convert(arena, t, encoding))
+    return arena_printf(arena, "it begins like %s, but is not: save it as UTF-8", encoding);
+  if (memchr(t->at, '\0', t->length) == NULL) {
+    if (begins(t, "\xEF\xBB\xBF", 3))
+      cut(t, t->at, 3);
+    if (encoding != NULL)
+      declare_utf8(t);
+    mend_lines(t);
+  }
+  t->at[t->length] = '\0';
+  *changed = encoding != NULL || t->length != length || !had_newline;
+  return NULL;
+}
+
+const char *clean_lookalike(const char *text, size_t length) {
+  static const char space[] = "this is a no-break space: write an ordinary space";
+  static const char unseen[] = "this is an invisible character of zero width: delete it";
+  static const char quote[] = "this is a curly quote: write \"";
+  static const char single[] = "this is a curly quote: write '";
+  static const char dash[] = "this is a typographic dash: write -";
+  static const struct {
+    const char *bytes, *sentence;
+  } known[] = {{"\u00A0", space},  {"\u202F", space},  {"\u2007", space}, {"\u200B", unseen},
+               {"\uFEFF", unseen}, {"\u201C", quote},  {"\u201D", quote}, {"\u201E", quote},
+               {"\u2018", single}, {"\u2019", single}, {"\u2013", dash},  {"\u2014", dash},
+               {"\u2212", dash}};
+  for (size_t at = 0; at < length; at++)
+    for (size_t i = 0; i < sizeof known / sizeof *known && (text[at] & 0x80) != 0; i++)
+      if (strlen(known[i].bytes) <= length - at &&
+          memcmp(text + at, known[i].bytes, strlen(known[i].bytes)) == 0)
+        return known[i].sentence;
+  return NULL;
+}
