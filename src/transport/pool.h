@@ -19,6 +19,6 @@ void pool_close(struct pool *);
  * caller runs all jobs itself, in order. POOL_LONG always uses the threads. A job sees the
  * caller's clock_stop_requested(). */
 #define POOL_LONG UINT64_MAX
-void pool_run(struct pool *, pool_job *, void *context, uint64_t work);
+void pool_run(struct pool *, pool_job *job, void *context, uint64_t work);
 
 #endif

@@ -79,7 +79,7 @@ def check_dot(t):
 def check_messages(t):
     t.error("automaton", "p R q", says="formula:1:3: error: unexpected 'R': an operator is expected here")
     for formula in ["G p", "[] (p -> F q)"]:
-        assert t.error("automaton", formula).stderr.endswith("hint: here G, always, is written [], and F, eventually, <>\n"), formula
+        assert t.run("check", t.file("g.pml", "bool p, q; init { skip }"), "--ltl", formula, status=2).stderr.endswith("hint: here G, always, is written [], and F, eventually, <>\n"), formula
     assert "hint" not in t.error("automaton", "p R q").stderr
     t.error("automaton", "", says="the formula is empty: write one such as '[] p'")
     t.error("automaton", says="FORMULA is missing: cairn automaton FORMULA")

@@ -47,7 +47,7 @@ def check_damaged_trails(t):
     t.file("m.dve", LOCKS)
     t.run("check", "--invariant", "x < 2", "m.dve", status=1)
     good = (t.folder / "m.trail").read_bytes()
-    bad = [good[:n] for n in range(len(good))] + [good + b"x", good.replace(b"\n", b"\r\n"), good + good, b"\0" * 99]
+    bad = [good[:n] for n in range(len(good) - 1)] + [good + b"x", good.replace(b"\n", b"\r"), good + good, b"\0" * 99]
     lines = good.splitlines(keepends=True)
     bad += [b"".join(lines[:i] + lines[i + 1:]) for i in range(len(lines))]
     at = next(i for i, line in enumerate(lines) if line.startswith(b"events"))

@@ -159,9 +159,12 @@ def check_installed_files(t):
     prefix = next(str(path)[:-len("/bin/cairn")] for path in map(Path, there) if str(path).endswith("/bin/cairn"))
     away = subprocess.run(["make", "-n", "uninstall", f"DESTDIR={t.folder}/root", f"PREFIX=/{prefix}"], cwd=t.source,
                           capture_output=True, text=True, check=True).stdout
+    away = "\n".join(line for line in away.splitlines() if line.startswith("rm "))
     named = sorted(os.path.relpath(path, t.folder / "root") for path in re.findall(r'"([^"]+)"', away))
+    if not (build / "cairn-mpi.so").exists():
+        named.remove(f"{prefix}/lib/cairn/cairn-mpi.so")
     if is_sanitized(t.cairn):  # there is no library then
-        named = [path for path in named if "/lib/" not in path]
+        named = [path for path in named if "/lib/" not in path or "/lib/cairn/" in path]
     manual = f"{prefix}/share/doc/cairn"
     assert {f"{manual}/docs/guide/tutorial.md", f"{manual}/models/lock.pml", f"{manual}/NOTICE"} <= set(there)
     assert named == sorted({manual if path.startswith(manual + "/") else path for path in there}), (named, there)
@@ -185,6 +188,8 @@ def check_install_builds_what_there_is(t):
         return
     shown = subprocess.run(["make", "-n", "install", f"PREFIX={t.folder}"], cwd=t.source, capture_output=True, text=True, check=True).stdout
     targets = re.search(r"^ninja -C build (.*)$", shown, re.MULTILINE).group(1).split()
+    if (build / "cairn-mpi.so").exists():
+        targets += re.findall(r"then ninja -C build (\S+);", shown)
     done = subprocess.run(["ninja", "-C", str(build), "-n", *targets], capture_output=True, text=True)
     assert done.returncode == 0, done.stdout + done.stderr
     installed = json.loads((build / "meson-info" / "intro-installed.json").read_text())

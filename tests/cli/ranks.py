@@ -141,7 +141,7 @@ def check_output_is_plain_and_a_missing_option_is_named(t):
 
 
 def check_a_stored_set_resumes(t):
-    """Stopped after 400 states of a 13 x 11 x 7 grid."""
+    """Stopped after 400 visits of a 13 x 11 x 7 grid."""
     for file in Path(t.source, "tests/compat/golden/checkpoint17").glob("*.xz"):
         (t.folder / file.stem).write_bytes(lzma.decompress(file.read_bytes()))
     answer = check(t, 2, "grid.dve", "--resume", "set")

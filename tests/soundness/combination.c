@@ -251,7 +251,8 @@ struct search_options combination_options(struct combination *one, const struct 
   options.store.kind = one->options.store.moves ? one->kind : &one->store;
   options.store.move_after = options.store.moves ? 1 + bits_next_random(&random) % n_states : 0;
   options.parallel = seeds_partitions(options.parallel.partitions, seed);
-  if (options.parallel.partitions > 0 && options.forget.kind != NULL && bits_next_random(&random) % 2 == 0)
+  if (options.parallel.partitions > 0 && options.forget.kind != NULL &&
+      bits_next_random(&random) % 2 == 0)
     options.forget.remote = SEARCH_PIN;
   /* So few states need no more, and they take each other's places. */
   options.store.rebuild.cached = 1 + (uint32_t)(seed % 64);

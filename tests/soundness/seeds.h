@@ -26,8 +26,8 @@ struct search_parallel_options seeds_parallel(uint64_t seed);
 static inline struct search_parallel_options seeds_partitions(uint32_t most, uint64_t seed) {
   const uint64_t luck = bits_next_random(&seed);
   const uint32_t box = luck >> 40 & 1 ? 1 + (uint32_t)(luck >> 20) % 600 : 4096;
-  return (struct search_parallel_options){.partitions = most == 0 ? 0 : 1 + (uint32_t)luck % most,
-                                          .box_bytes = box};
+  return (struct search_parallel_options){
+      .partitions = most == 0 ? 0 : 1 + (uint32_t)luck % most, .box_bytes = box};
 }
 
 #endif

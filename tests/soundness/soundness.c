@@ -1,15 +1,16 @@
 /* soundness.c - every way to search, on tiny random systems, against the truth.
  *
- *   soundness [-n SYSTEMS] [-s SECONDS] [-f FIRST-SEED] [-c WAY] [-w WAYS] [-p PARTITIONS] [-r] [-l] [-v]
+ *   soundness [-n SYSTEMS] [-s SECONDS] [-f FIRST-SEED] [-c WAY] [-w WAYS] [-p PARTITIONS] [-r]
+ * [-l] [-v]
  *
  * System number k of a run has the seed FIRST-SEED + k. Of all ways to search that are
  * allowed, each system is searched by WAYS (0: all) that follow each other in a list
  * shuffled by the seed, so that all have their turn equally often. A failure is
  * printed with the command that repeats it, then the system is made smaller as long as
  * it fails, each trial in a process of its own, for failed assertions and endless
- * loops fail there, too. -r: each search is saved and resumed as well. -p: searches are parallel, with up to that many partitions. -l lists the ways, whose
- * marks combination.h explains; -c leaves only those whose names have this part. Exit status 1
- * if anything failed.
+ * loops fail there, too. -r: each search is saved and resumed as well. -p: searches are
+ * parallel, with up to that many partitions. -l lists the ways, whose marks combination.h
+ * explains; -c leaves only those whose names have this part. Exit status 1 if anything failed.
  */
 #include "judge.h"
 
@@ -52,8 +53,8 @@ static void make(struct system *s, uint64_t seed) {
 }
 
 static void say_command(uint64_t seed, const char *name) {
-  printf("repeat: soundness %s-p %u -n 1 -f %" PRIu64 " -c '%s'\n", trying.resumes ? "-r " : "", trying.partitions, seed,
-         name);
+  printf("repeat: soundness %s-p %u -n 1 -f %" PRIu64 " -c '%s'\n", trying.resumes ? "-r " : "",
+         trying.partitions, seed, name);
 }
 
 /* A failed assertion in the searched program: how to repeat it. Only what is safe in a

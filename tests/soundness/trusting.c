@@ -1,7 +1,7 @@
 /* trusting.c - a wrong proviso for partitions, which the harness has to catch.
  *
- * The linker puts this in the place of the real function (--wrap). The owner of a successor then
- * confirms every reduced set, as if that successor were new.
+ * The linker puts this in the place of the real function (--wrap). The owner of a successor
+ * then confirms every reduced set, as if that successor were new.
  */
 #include "search/core.h"
 

@@ -521,8 +521,8 @@ static void test_source_pipe(void **state) {
   const char *why = NULL;
   const struct source *source = source_read(arena, path, &why);
   assert_non_null(source);
-  assert_int_equal(source->length, 300000);
-  assert_memory_equal(source->text + 299990, "0123456789", 11);
+  assert_int_equal(source->length, 300001);
+  assert_memory_equal(source->text + 299990, "0123456789\n", 12);
   close(end[0]);
   arena_close(arena);
 }

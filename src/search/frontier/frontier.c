@@ -34,8 +34,8 @@ static const struct seam_function functions[] = {
     SEAM(frontier_kind, move, FRONTIER_MOVES),
     SEAM(frontier_kind, moved, FRONTIER_MOVES),
     SEAM(frontier_kind, use, FRONTIER_MOVES),
-    SEAM(frontier_kind, turn, FRONTIER_LEVELS),
     SEAM(frontier_kind, widths, FRONTIER_LEVELS),
+    SEAM(frontier_kind, turn, FRONTIER_LEVELS),
 };
 
 const char *frontier_broken(const struct frontier_kind *kind) {
