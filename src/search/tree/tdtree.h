@@ -92,7 +92,9 @@ struct tdtree {
   struct pack *pack; /* NULL: the store gives states back */
   struct budget *budget;
   struct tdtree_hooks hooks;
-  /* In a partition, where nodes are also held from outside: told the event of a root, not an initial state, that leaves. It names a partition and a node there. False if memory ran out. Else NULL. */
+  /* In a partition, where nodes are also held from outside: told the event of a root, not an
+   * initial state, that leaves. It names a partition and a node there. False if memory ran out.
+   * Else NULL. */
   bool (*remote_leaves)(void *partition, struct ts_event);
   void *partition;
   const struct watches *watches; /* told of closings, too; or NULL */
