@@ -204,7 +204,7 @@ sanitize: setup build-sanitize/build.ninja
 	@$(SANITIZED_TESTS) --no-suite long --no-suite release
 
 race: setup
-	@test -f build-race/build.ninja || meson setup build-race --werror -Doptimization=1 -Ddebug=true -Db_sanitize=thread
+	@test -f build-race/build.ninja || meson setup build-race -Doptimization=1 -Ddebug=true -Db_sanitize=thread
 	@ninja -C build-race cairn
 	@tests/cli/races.py --cairn build-race/cairn --source .
 

@@ -251,6 +251,19 @@ void *budget_map(struct budget *budget, enum budget_purpose purpose, size_t byte
   return at;
 }
 
+#ifdef __SANITIZE_THREAD__
+/* ThreadSanitizer does not see mremap, and would blame a region for the accesses of whichever
+ * thread had its addresses before. */
+static char *grow_region(char *old, size_t old_size, size_t size, bool huge) {
+  (void)huge;
+  char *at = reserve_aligned(size, PROT_READ | PROT_WRITE);
+  if (at != NULL) {
+    memcpy(at, old, old_size);
+    munmap(old, old_size);
+  }
+  return at;
+}
+#else
 /* Moves a region to an aligned place and grows it; NULL: it stays where it was. */
 static char *move_aligned(char *old, size_t old_size, size_t size) {
   char *target = reserve_aligned(size, PROT_NONE);
@@ -277,6 +290,7 @@ static char *grow_region(char *old, size_t old_size, size_t size, bool huge) {
     madvise(at, size, MADV_HUGEPAGE);
   return at;
 }
+#endif
 
 void *budget_remap(struct budget *budget, enum budget_purpose purpose, void *old,
                    size_t old_bytes, size_t bytes, bool huge) {
