@@ -228,10 +228,6 @@ static char *reserve_aligned(size_t bytes, int protection) {
   return at + before;
 }
 
-static bool is_aligned(const void *at) {
-  return ((uintptr_t)at & (BUDGET_HUGE - 1)) == 0;
-}
-
 void *budget_map(struct budget *budget, enum budget_purpose purpose, size_t bytes, bool huge) {
   const size_t size = pages(budget, bytes);
   if (size == 0 || !budget_claim(budget, purpose, size))
@@ -256,14 +252,18 @@ void *budget_map(struct budget *budget, enum budget_purpose purpose, size_t byte
  * thread had its addresses before. */
 static char *grow_region(char *old, size_t old_size, size_t size, bool huge) {
   (void)huge;
-  char *at = reserve_aligned(size, PROT_READ | PROT_WRITE);
-  if (at != NULL) {
-    memcpy(at, old, old_size);
-    munmap(old, old_size);
-  }
+  char *at = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+  if (at == MAP_FAILED)
+    return NULL;
+  memcpy(at, old, old_size);
+  munmap(old, old_size);
   return at;
 }
 #else
+static bool is_aligned(const void *at) {
+  return ((uintptr_t)at & (BUDGET_HUGE - 1)) == 0;
+}
+
 /* Moves a region to an aligned place and grows it; NULL: it stays where it was. */
 static char *move_aligned(char *old, size_t old_size, size_t size) {
   char *target = reserve_aligned(size, PROT_NONE);

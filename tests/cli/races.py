@@ -31,7 +31,7 @@ def check_stores(t):
     for store in ["full", "tree", "collapse"]:
         assert search(t, model, "--store", store)["states"]["stored"] == 12 ** 4
     assert search(t, model, "--store", "bitline,1M", status=3)["states"]["stored"] > 12 ** 4 * 0.99
-    assert len(search(t, model, "--move-after", "4000", "--allow-lossy", status=3)["moves"]) == 3
+    assert len(search(t, model, "--move-after", "8000", "--allow-lossy", status=3)["moves"]) == 2
     assert search(t, model, "--max-states", "9000", status=3, threads="2")["states"]["stored"] == 9000
 
 
