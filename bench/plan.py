@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Whole commands: `cairn check` without options, compared with `spin -run -O2` and with Cairn's manual choices.
+"""Whole commands: the automatic plan on one thread, compared with `spin -run -O2` and with Cairn's manual choices.
 
     bench/plan.py [--cairn PROGRAM] [--seconds N] [--only-plan] [--tsv FILE] [MODEL...]
 
@@ -83,7 +83,7 @@ def spin_status(output: str) -> int | None:
 def measure(args: argparse.Namespace, case: Case) -> tuple[float, float, float]:
     """The seconds of the plan, of Spin and of the best manual choice."""
     model = (public.SHARED / "models/promela" / case.file).resolve()
-    check = [str(Path(args.cairn).resolve()), "check", *case.asked[0]]
+    check = [str(Path(args.cairn).resolve()), "check", "--threads", "1", *case.asked[0]]
     plan, status, output = timed(check, model, args.seconds)
     if status not in (0, 1):
         sys.exit(f"{case.file}, {case.name}: no verdict\n{output}")
