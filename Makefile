@@ -28,7 +28,7 @@
 #   make bench-nets     what an event of a net costs, from 20 to 20,000 transitions
 #   make bench-cycles   what looking for cycles costs, and how long lassos are, beside Spin
 #   make bench-promela  speed and memory beside Spin on thirteen models, and from text to verdict
-#   make bench-plan     cairn check without options, compared with spin -run on 26 cases
+#   make bench-plan     the automatic plan on one thread, compared with spin -run on 26 cases
 #   make bench-threads  one thread against two, and against Spin's multi-core modes
 #   make walk       what a newcomer does, in a fresh clone without the libraries of the tests: try, install, uninstall, deb
 #   make fuzz       every fuzz target for FUZZ_SECONDS over its corpus
