@@ -10,6 +10,7 @@
 #   make race       the tests of threads under ThreadSanitizer
 #   make counts     counts of all reference models up to two million states, both compilers, every exact store
 #   make promela    Promela: counts of all reference models, their automata and random models beside Spin
+#   make spin       30 command sequences of Spin's users, with the real Spin and with cairn spin
 #   make nets       Petri nets: counts of all reference nets up to two million markings, formulas, random nets
 #   make soundness  every way to search: on a million tiny random systems, then on real models (hours)
 #   make ltl        a hundred thousand formulas against their meaning, and the table of sizes beside Spin's
@@ -42,7 +43,7 @@ FUZZ_SECONDS ?= 30
 STRICT = $(if $(CI),--werror)
 SANITIZED_TESTS = tools/check.py build-sanitize --no-suite structure --no-suite lint --no-suite counts --timeout-multiplier 5
 
-.PHONY: all try walk check check-all lint lint-base estimates checkpoint ranks counts promela nets soundness models mutants budget truth bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-promela bench-plan bench-threads bench-cycles sanitize race fuzz install uninstall deb clean setup setup-build
+.PHONY: all try walk check check-all lint lint-base estimates checkpoint ranks counts promela spin nets soundness models mutants budget truth bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-promela bench-plan bench-threads bench-cycles sanitize race fuzz install uninstall deb clean setup setup-build
 
 all: build/build.ninja
 	@ninja -C build
@@ -97,6 +98,9 @@ counts: all
 	@tests/counts/run.py --cairn build/cairn --most 2000000 --compilers tcc,cc
 	@for store in tree collapse automaton; do tests/counts/run.py --cairn build/cairn --most 2000000 --store $$store || exit 1; done
 	@tests/counts/orders.py --cairn build/cairn --most 50000 --lean 200000
+
+spin: all
+	@tests/promela/scripts.py --cairn build/cairn --all
 
 promela: all
 	@tests/promela/counts.py --cairn build/cairn --compilers tcc,cc
@@ -213,7 +217,7 @@ fuzz: setup build-sanitize/build.ninja
 
 # What is installed, below PREFIX.
 INSTALLED = bin/cairn include/cairn/cairn.h include/cairn/model.h lib/libcairn.so lib/libcairn.so.1 lib/libcairn.a \
-  lib/cairn/cairn-mpi.so lib/pkgconfig/cairn.pc share/man/man1/cairn.1 share/bash-completion/completions/cairn.bash \
+  lib/cairn/cairn-mpi.so lib/cairn/bin/spin lib/pkgconfig/cairn.pc share/man/man1/cairn.1 share/bash-completion/completions/cairn.bash \
   share/zsh/site-functions/_cairn share/fish/vendor_completions.d/cairn.fish
 
 # The prefix may be another one than that of the last time; nothing is built but what is installed.
@@ -227,7 +231,7 @@ install: build/build.ninja
 uninstall:
 	@rm -f $(foreach file,$(INSTALLED),"$(DESTDIR)$(abspath $(PREFIX))/$(file)")
 	@rm -rf "$(DESTDIR)$(abspath $(PREFIX))/share/doc/cairn"
-	@rmdir "$(DESTDIR)$(abspath $(PREFIX))/lib/cairn" 2>/dev/null || true
+	@rmdir "$(DESTDIR)$(abspath $(PREFIX))/lib/cairn/bin" "$(DESTDIR)$(abspath $(PREFIX))/lib/cairn" 2>/dev/null || true
 
 deb: build/build.ninja
 	@scripts/deb

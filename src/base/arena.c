@@ -121,7 +121,7 @@ const struct source **arena_sources(struct arena *arena) {
 }
 
 _Noreturn void arena_spent(struct arena *arena) {
-  while (arena->guard == NULL && arena->outer != NULL)
+  while (arena->guard == NULL && arena->last == NULL && arena->outer != NULL)
     arena = arena->outer;
   jmp_buf *at = arena->guard != NULL ? arena->guard : arena->last;
   if (at != NULL)

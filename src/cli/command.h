@@ -14,9 +14,15 @@ struct launched;
 int command_check_launched(const struct launched *);
 int command_sim(const struct options *);
 int command_trail(const struct options *);
+/* The same, but the caller shows the confirmed run; false from `show` is a failure that it has
+ * reported through the loader. */
+struct shown;
+int command_trail_with(const struct options *, bool (*show)(const struct shown *),
+                       void *context);
 int command_info(const struct options *);
 int command_graph(const struct options *);
 int command_automaton(const struct options *);
 int command_bench(const struct options *);
+int command_spin(const struct options *);
 
 #endif

@@ -3,6 +3,7 @@
 #include "cli/command.h"
 #include "cli/help.h"
 #include "cli/launched.h"
+#include "options/spin_words.h"
 
 #include "base/terminal.h"
 
@@ -133,8 +134,9 @@ int main(int argc, char **argv) {
     return 3;
   }
   int status;
-  const bool all = turn_help(argc, argv);
-  const bool fine = options_parse(&options, argc, argv, room);
+  const bool all = !spin_words_is_link(argc, argv) && turn_help(argc, argv);
+  const bool fine =
+      spin_words_take(&options, argc, argv) || options_parse(&options, argc, argv, room);
   fit_terminal(&options);
   options.messages = stderr;
   if (options.command == COMMAND_CHECK && options.value[OPTION_MPI].given &&

@@ -386,7 +386,7 @@ static int find_models(struct several *s) {
 /* What belongs to one search. 0, or the exit status. */
 static int find_clashes(const struct options *o) {
   static const enum option alone[] = {OPTION_TRAIL, OPTION_CHECKPOINT, OPTION_RESUME,
-                                      OPTION_QUERIES};
+                                      OPTION_QUERIES, OPTION_ALL_TRAILS};
   for (uint32_t i = 0; i < sizeof alone / sizeof *alone; i++)
     if (o->value[alone[i]].given)
       return fail_with(

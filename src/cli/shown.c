@@ -21,6 +21,29 @@ struct showing {
   struct why why;
 };
 
+static void print_heading(const struct showing *s) {
+  const uint32_t n = s->run->error->trail.n_events;
+  if (s->run->error->kind == SEARCH_NO_ERROR)
+    printf("a run of %u step%s, saved by putrail()\n", n, n == 1 ? "" : "s");
+  else
+    outcome_print_verdict(&s->outcome, stdout, loaded_color(s->o, stdout));
+  fputc('\n', stdout);
+}
+
+/* A step function for search_replay() that shows only what the model prints. */
+static bool replay_quietly(void *context, uint32_t n, const struct ts_edge *edge,
+                           const uint8_t *state, uint32_t length) {
+  struct steps *steps = context;
+  (void)n;
+  if (edge != NULL)
+    steps_output(steps, edge->event, steps->previous, steps->previous_length);
+  if (edge == NULL || edge->kind != TS_MODEL_ERROR) {
+    ts_copy(steps->ts->shape, steps->previous, state, length);
+    steps->previous_length = length;
+  }
+  return !ferror(steps->out);
+}
+
 static bool print_steps(struct showing *s) {
   struct budget *budget = s->run->loaded->budget;
   const struct search_trail *trail = &s->run->error->trail;
@@ -31,18 +54,18 @@ static bool print_steps(struct showing *s) {
   steps.full = s->o->value[OPTION_FULL].given;
   steps.n_events = trail->n_events;
   steps.n_cycle = trail->n_cycle;
-  outcome_print_verdict(&s->outcome, stdout, steps.color);
-  fputc('\n', stdout);
-  search_replay(s->run->ts, trail, budget, steps_replay, &steps);
-  if (s->outcome.why != NULL)
+  const bool quiet = s->o->value[OPTION_QUIET].given;
+  if (!quiet)
+    print_heading(s);
+  search_replay(s->run->ts, trail, budget, quiet ? replay_quietly : steps_replay, &steps);
+  if (s->outcome.why != NULL && !quiet)
     why_print(s->outcome.why, &steps);
   steps_close(&steps, budget);
   return true;
 }
 
 static bool print_chart(struct showing *s) {
-  outcome_print_verdict(&s->outcome, stdout, loaded_color(s->o, stdout));
-  fputc('\n', stdout);
+  print_heading(s);
   const struct sequence_pen pen = sequence_text(stdout);
   sequence_draw(s->run->ts, &s->run->error->trail, s->run->loaded->budget,
                 s->run->loaded->arena, &pen);
@@ -81,9 +104,15 @@ static bool print_all(struct showing *s) {
   const bool json = s->o->value[OPTION_JSON].given, page = s->o->value[OPTION_HTML].given;
   const bool svg = s->o->value[OPTION_SVG].given;
   bool fine = true;
+  if (s->run->error->kind == SEARCH_NO_ERROR && (json || page || svg))
+    return loaded_fail(s->run->loaded, 2,
+                       "%s was saved by putrail() and has no error to report: leave out "
+                       "--json, --html and --svg",
+                       s->run->trail);
   if (s->o->value[OPTION_SEQUENCE].given)
     fine = print_chart(s);
-  else if (!page && !svg && !options_to_stdout(s->o, OPTION_JSON))
+  else if (s->o->value[OPTION_QUIET].given ||
+           (!page && !svg && !options_to_stdout(s->o, OPTION_JSON)))
     fine = print_steps(s);
   if (fine && svg)
     fine = written_file(s->run->loaded, OPTION_SVG, &outfile_chart, write_svg, s);
@@ -112,7 +141,8 @@ bool shown_print(const struct shown *run) {
   if (setjmp(spent) != 0)
     return loaded_spent(l);
   arena_guard(l->arena, &spent);
-  if (why_find(run->ts, run->error, l->budget, l->arena, &s->why))
+  if (run->error->kind != SEARCH_NO_ERROR &&
+      why_find(run->ts, run->error, l->budget, l->arena, &s->why))
     s->outcome.why = &s->why;
   const bool fine = print_all(s);
   arena_guard(l->arena, NULL);

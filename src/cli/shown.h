@@ -13,6 +13,7 @@ struct shown {
   const struct search_error *error;
   const char *trail; /* the file */
   enum search_fairness fairness;
+  void *context; /* of command_trail_with() */
 };
 
 /* False after a failure, which has been printed. */

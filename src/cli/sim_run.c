@@ -116,22 +116,6 @@ static bool is_accepting(const struct sim *s, struct ts_event event) {
   return (code->marks(s->ts, sim_state(s, s->n - 1), s->length[s->n - 1], event) & all) == all;
 }
 
-static void print_note(void *context, const struct inside_note *note) {
-  (void)context;
-  if (note->kind == INSIDE_PRINT)
-    fputs(note->text, stdout);
-}
-
-/* What the model prints in an event. */
-static void print_only(const struct sim *s, struct ts_event event) {
-  struct inside *inside = s->steps.inside;
-  if (inside == NULL ||
-      !inside_read(inside, s->ts, sim_state(s, s->n - 1), s->length[s->n - 1], event))
-    return;
-  for (uint32_t i = 0; i < inside->n_steps; i++)
-    inside_each(inside, s->ts->shape, i, print_note, NULL);
-}
-
 /* A fault on the way: the steps show it, if they are shown. */
 static void note_fault(struct sim *s, const struct ts_edge *edge) {
   const struct ts_shape *shape = s->ts->shape;
@@ -168,7 +152,7 @@ static void show_step(struct sim *s, const struct ts_edge *edge, const uint8_t *
   if (s->shows)
     steps_step(&s->steps, s->taken + 1, edge, sim_state(s, last), s->length[last], after);
   else if (s->prints)
-    print_only(s, edge->event);
+    steps_output(&s->steps, edge->event, sim_state(s, last), s->length[last]);
   note_fault(s, edge);
 }
 

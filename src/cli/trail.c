@@ -9,16 +9,22 @@
 #include "cli/shown.h"
 #include "driver/load/loader.h"
 #include "driver/load/old_trail.h"
+#include "driver/output/rerun.h"
 
 #include "base/clock.h"
 #include "report/cycle.h"
 #include "report/trailfile.h"
+#include "ts/memory.h"
 #include "ts/product/product.h"
 
 #include <string.h>
+#include <unistd.h>
 
 struct show {
   const struct options *o;
+  bool (*show)(const struct shown *);
+  void *context;
+  struct options named; /* the user's options, with the default trail if none was named */
   struct loaded loaded;
   const struct ts *ts;  /* the model, or */
   struct claim claim;   /* that ran beside it */
@@ -31,6 +37,23 @@ struct show {
   uint32_t n_events;
   struct ts_edge edge; /* the last one */
 };
+
+/* Where `cairn check` writes the trail, or else where `cairn spin` does. */
+static bool find_file(struct show *s) {
+  struct loaded *l = &s->loaded;
+  if (s->o->n_operands > 1)
+    return true;
+  const char *slash = strrchr(l->path, '/'), *own = rerun_default_name(l, "");
+  const char *of_spin = arena_printf(l->arena, "%s.trail", slash == NULL ? l->path : slash + 1);
+  s->named = *s->o;
+  s->named.operand[1] = access(own, F_OK) == 0 ? own : of_spin;
+  s->o = &s->named;
+  return access(s->o->operand[1], F_OK) == 0 ||
+         loaded_fail(l, 2,
+                     "FILE is missing, and there is no %s in this directory: name the trail, "
+                     "or run cairn check first",
+                     own);
+}
 
 static bool read_file(struct show *s) {
   struct loaded *l = &s->loaded;
@@ -240,10 +263,11 @@ static bool error_holds(struct show *s) {
     return property_fails(s, error->kind, error->index);
   case SEARCH_MODEL_ERROR:
     return working_out_fails(s, error->index);
+  case SEARCH_NO_ERROR: /* written by putrail() */
+    return error->index == TS_NONE && ts_trail_requests(s->ts) != NULL;
   case SEARCH_ACCEPTANCE:
   case SEARCH_NONPROGRESS:
   case SEARCH_EXCLUSIVE:
-  case SEARCH_NO_ERROR:
     break;
   }
   return false;
@@ -315,16 +339,21 @@ static bool confirm_and_show(struct show *s) {
   arena_guard_last(s->loaded.arena, &spent);
   const bool holds = trail_holds(s);
   arena_guard_last(s->loaded.arena, NULL);
-  const struct shown shown = {&s->loaded, s->ts, &s->file.error, s->o->operand[1],
-                              s->file.fairness};
-  return holds && shown_print(&shown);
+  const struct shown shown = {&s->loaded,       s->ts,     &s->file.error, s->o->operand[1],
+                              s->file.fairness, s->context};
+  return holds && s->show(&shown);
 }
 
-int command_trail(const struct options *o) {
-  struct show s = {.o = o};
-  bool fine = loaded_start(&s.loaded, o) && read_file(&s) && take_options(&s) &&
-              load_model(&s) && open_product(&s) && confirm_and_show(&s);
+int command_trail_with(const struct options *o, bool (*show)(const struct shown *),
+                       void *context) {
+  struct show s = {.o = o, .show = show, .context = context};
+  bool fine = loaded_start(&s.loaded, o) && find_file(&s) && read_file(&s) &&
+              take_options(&s) && load_model(&s) && open_product(&s) && confirm_and_show(&s);
   ts_product_close(s.product);
   loaded_close(&s.loaded);
   return fine ? 0 : s.loaded.status;
+}
+
+int command_trail(const struct options *o) {
+  return command_trail_with(o, shown_print, NULL);
 }

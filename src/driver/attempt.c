@@ -19,7 +19,8 @@ static void set_options(struct attempt *a) {
                               (a->system.ts->shape->deadlock_is_error &&
                                !v[OPTION_NO_DEADLOCK].given && !a->task->is_implied);
   a->outcome.ends_are_errors = search->deadlock_is_error;
-  search->keep_going = v[OPTION_KEEP_GOING].given;
+  search->keep_going = options_keep_going(a->plan->o);
+  search->max_errors = v[OPTION_MAX_ERRORS].number;
   search->parents = !v[OPTION_NO_PARENTS].given;
   search->limit.states = v[OPTION_MAX_STATES].number;
   search->limit.depth = v[OPTION_MAX_DEPTH].number;
@@ -50,6 +51,11 @@ bool attempt_open(struct attempt *a, const char **refusal) {
   a->outcome.system = l->ts->shape;
   a->result = (struct search_result){.budget = l->budget};
   set_options(a);
+  a->numbered.plan = a->plan;
+  a->numbered.loaded = l;
+  a->numbered.outcome = &a->outcome;
+  a->numbered.task = (uint32_t)(a->task - a->plan->task);
+  numbered_attach(&a->numbered, &a->search);
   *refusal = methods_measure(&a->plan->methods, a->plan->o, l, a->system.ts, &a->search);
   return *refusal == NULL;
 }

@@ -4,6 +4,7 @@
 
 #include "driver/cluster.h"
 #include "driver/load/variants.h"
+#include "driver/numbered.h"
 #include "driver/output/rerun.h"
 #include "driver/plan.h"
 #include "driver/system.h"
@@ -32,6 +33,7 @@ struct attempt {
   /* What the search and the outcome point to. */
   struct net_survey net;
   struct visitor visitor;
+  struct numbered numbered;
   struct outcome_marking marking;
   uint32_t n_merged, n_cleared;
 };

@@ -68,7 +68,7 @@ static void set_options(struct driver *d, const struct options *o) {
                                  .model = o->operand[0],
                                  .verdict = OUTCOME_REJECTED,
                                  .asked = asks_of_states_only(o),
-                                 .counted_all = o->value[OPTION_KEEP_GOING].given,
+                                 .counted_all = options_keep_going(o),
                                  .order = o->value[OPTION_ORDER].text,
                                  .reduce = o->value[OPTION_REDUCE].text,
                                  .forget = o->value[OPTION_FORGET].text,
@@ -184,6 +184,9 @@ static void finish(struct driver *d) {
   print_warnings(&d->job.variants, shown->variant->loaded, d->outcome);
   if (d->summary.native.remark != NULL && !d->plan.o->value[OPTION_QUIET].given)
     fprintf(d->plan.o->messages, "note: %s\n", d->summary.native.remark);
+  for (uint32_t i = 0; i < d->plan.n_tasks; i++)
+    if (d->job.task[i].attempt != NULL)
+      numbered_report(&d->job.task[i].attempt->numbered);
   if (attempt_has_trail(shown)) {
     d->result.trail_command = shown->rerun.trail_command;
     find_why(d, shown);
@@ -248,6 +251,7 @@ struct driver *driver_run(const struct driver_request *request) {
     return NULL;
   const double began = clock_now(), seconds = o->value[OPTION_TIME].seconds;
   d->plan.loaded = &d->loaded;
+  d->plan.manner = request->manner;
   d->plan.ranks = d->checkpoint.ranks = request->ranks;
   d->no_ranks = request->no_ranks;
   d->job = (struct job){.plan = &d->plan,
@@ -287,6 +291,14 @@ void driver_print_json(struct driver *d, FILE *out) {
   const struct guard_stop outer = guard_stop_by((struct guard_stop){is_time_up, d});
   outcome_write_json(d->outcome, out);
   guard_stop_by(outer);
+}
+
+void driver_write_trail(struct driver *d) {
+  struct attempt *a = d->summary.shown;
+  if (a == NULL || !attempt_has_trail(a))
+    return;
+  a->numbered.loaded = attempt_shown(a);
+  numbered_write(&a->numbered, a->result.next_trail, &a->result.error);
 }
 
 bool driver_write_reports(struct driver *d) {

@@ -6,6 +6,7 @@
 #ifndef CAIRN_DRIVER_DRIVER_H
 #define CAIRN_DRIVER_DRIVER_H
 
+#include "driver/manner.h"
 #include "options/options.h"
 
 #include "report/outcome.h"
@@ -18,6 +19,7 @@ struct driver_request {
       *options; /* outlive the driver; with a problem, the request is rejected */
   struct progress_host host;
   bool writes_trail; /* also if the options name no file for it */
+  struct driver_manner manner;
   /* For --mpi. In ranks other than 0, driver_run() serves until rank 0 sends CLUSTER_DISMISS
    * (cluster.h), and has no result. */
   struct ranks *ranks;
@@ -42,6 +44,8 @@ const struct driver_result *driver_result(const struct driver *);
 /* The verdict, the counterexample and the statistics; nothing if the request was rejected. */
 void driver_print(struct driver *, FILE *);
 void driver_print_json(struct driver *, FILE *);
+/* Writes the counterexample, if there is one, as the next numbered trail. */
+void driver_write_trail(struct driver *);
 /* Writes the JSON and JUnit files that the options ask for. False after a message. */
 bool driver_write_reports(struct driver *);
 /* After an interrupt or the time limit: says which command resumes from the checkpoint. */

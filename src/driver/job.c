@@ -212,7 +212,8 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
                         .task = &job->plan->task[request->task],
                         .stage = request->stage,
                         .variant = variant,
-                        .outcome = job->blank};
+                        .outcome = job->blank,
+                        .numbered = {.rerun = job->rerun, .is_wanted = job->writes_trail}};
   choose_methods(job, request, a);
   if (attempt_open(a, &refusal))
     return a;
@@ -388,7 +389,8 @@ static bool starts_again(struct job *job, struct attempt *a, bool counts) {
 /* A search that was stopped leaves its task open, so that the furthest one is reported. */
 static bool is_decisive(const struct job_request *request, const struct attempt *a) {
   const struct search_result *r = &a->result;
-  if (r->limit == SEARCH_NO_LIMIT || r->limit == SEARCH_ANSWERED)
+  if (r->limit == SEARCH_NO_LIMIT || r->limit == SEARCH_ANSWERED ||
+      r->limit == SEARCH_MAX_ERRORS)
     return true;
   if (r->limit == SEARCH_MAX_STATES && r->figures.stored > a->search.limit.states)
     return true; /* resumed with a smaller limit */

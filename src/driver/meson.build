@@ -1,6 +1,6 @@
 driver_lib = static_library('driver', files(
   'attempt.c', 'checkpoint.c', 'checkpoint_set.c', 'cluster.c', 'driver.c', 'follow.c',
-  'job.c', 'job_file.c', 'judge.c', 'pauses.c', 'plan.c',
+  'job.c', 'job_file.c', 'judge.c', 'numbered.c', 'pauses.c', 'plan.c',
   'queries.c', 'replay.c', 'resume.c', 'runner.c', 'single_claim.c', 'stages.c', 'summary.c', 'swarm.c',
   'system.c', 'threads.c', 'visitor.c',
   'load/applicable.c', 'load/claim_names.c', 'load/headers.c', 'load/loader.c', 'load/old_trail.c', 'load/variants.c',

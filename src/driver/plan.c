@@ -73,7 +73,7 @@ static const char *nothing_to_ask(const struct plan *p, uint32_t n_claims) {
 
 static const struct engine *engine_of(const struct plan *p, const struct claim *claim) {
   const char *name = p->o->value[OPTION_CYCLES].text;
-  if (claim == NULL || !claim->has_cycles)
+  if (claim == NULL || !claim->has_cycles || p->manner.skips_cycles)
     return NULL;
   const bool by_levels = p->o->value[OPTION_ORDER].given
                              ? (p->search.order.kind->traits & FRONTIER_NUMBERED) != 0

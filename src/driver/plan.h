@@ -2,6 +2,7 @@
 #ifndef CAIRN_DRIVER_PLAN_H
 #define CAIRN_DRIVER_PLAN_H
 
+#include "driver/manner.h"
 #include "driver/methods/methods.h"
 
 #include "net/query.h"
@@ -21,6 +22,7 @@ struct plan_threads { /* see threads.h */
 
 struct plan {
   /* What is asked, filled in by the caller. */
+  struct driver_manner manner;
   const struct options *o;
   struct loaded *loaded;
   const char *const *invariant;

@@ -13,6 +13,7 @@
 
 #include "ir/embedded.h"
 #include "search/frontier/frontier.h"
+#include "ts/memory.h"
 
 #include <string.h>
 
@@ -29,9 +30,11 @@ bool stages_apply(const struct options *o, const struct loaded *l) {
       OPTION_CYCLES,     OPTION_ACTION_ORDER, OPTION_PROGRESS,   OPTION_NO_PARENTS,
       OPTION_MOVE_AFTER, OPTION_RUNS,         OPTION_KEEP_GOING, OPTION_STATS,
       OPTION_MAX_STATES, OPTION_MAX_DEPTH,    OPTION_MAX_VISITS, OPTION_QUERIES,
-      OPTION_CHECK,      OPTION_SELF_CHECK};
+      OPTION_CHECK,      OPTION_SELF_CHECK,   OPTION_MAX_ERRORS, OPTION_ALL_TRAILS};
   static const enum option property[] = {OPTION_PROPERTY, OPTION_INVARIANT, OPTION_LTL,
                                          OPTION_CLAIM};
+  if (ts_trail_requests(l->ts) != NULL) /* each stage would write them anew */
+    return false;
   if (o->value[OPTION_PLAN].given)
     return o->value[OPTION_PLAN].number == OPTIONS_PLAN_AUTO;
   if (gives_any(o, manual, sizeof manual / sizeof *manual))
@@ -122,9 +125,10 @@ struct stages_reductions stages_reductions(struct plan *p, const struct plan_tas
 /* ---- probes ----------------------------------------------------------------------------- */
 
 bool stages_may_probe(const struct plan *p) {
-  static const enum option prevents[] = {OPTION_ORDER,      OPTION_CYCLES,  OPTION_REDUCE,
-                                         OPTION_KEEP_GOING, OPTION_QUERIES, OPTION_NO_PARENTS};
-  return p->is_automatic && !gives_any(p->o, prevents, sizeof prevents / sizeof *prevents);
+  static const enum option prevents[] = {OPTION_ORDER, OPTION_CYCLES, OPTION_REDUCE,
+                                         OPTION_QUERIES, OPTION_NO_PARENTS};
+  return p->is_automatic && !options_keep_going(p->o) &&
+         !gives_any(p->o, prevents, sizeof prevents / sizeof *prevents);
 }
 
 /* A sequential search for cycles is depth-first already, so its probes never take the usual

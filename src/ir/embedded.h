@@ -53,6 +53,9 @@ struct ir_piece {
   struct ir_view *const *view; /* what it may read and, if it is no expression, write */
 };
 
+/* Names of Spin's verifier that Cairn provides. */
+enum ir_pan_names { IR_PUTRAIL = 1 /* and Nr_Trails */, IR_UERROR = 2 /* and Uerror */ };
+
 struct ir_embedded {
   struct {
     struct ir_part *at;
@@ -73,10 +76,16 @@ struct ir_embedded {
   struct {
     const char **at;
     uint32_t n, capacity;
-  } starts;            /* statements that are done once, before all else */
-  bool has_memory;     /* the text may have static variables or allocate memory */
-  bool names_random;   /* it names a random number function of the C library */
-  bool defines_random; /* it has its own definition of one */
+  } starts; /* statements that are done once, before all else */
+  struct {
+    const char **at;
+    uint32_t n, capacity;
+  } arguments;        /* for the system's compiler */
+  bool needs_cc;      /* some of them are to be linked */
+  unsigned uses, own; /* enum ir_pan_names: those to be provided; those that the text defines */
+  bool has_memory;    /* the text may have static variables or allocate memory */
+  bool names_random;  /* it names a random number function of the C library */
+  bool defines_random;                   /* it has its own definition of one */
   const struct ir_variable *claim_count; /* added to now._nr_pr, or NULL */
   void *loaded;                          /* native/pieces.c: the compiled text; NULL: not yet */
 };

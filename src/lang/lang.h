@@ -21,6 +21,11 @@ struct ts;
 struct language_options {
   const char *const *define; /* "NAME" or "NAME=VALUE" */
   uint32_t n_defines;
+  const char *const *include;    /* directories */
+  const char *const *claim_file; /* read after the model */
+  const char *const *link;       /* files and compiler arguments for embedded C */
+  uint32_t n_includes, n_claim_files, n_links;
+  bool ignores_xr_xs;
   const char *const *claim; /* the claims and formulas to take, n_claims; "none" is none; NULL:
                              * all */
   uint32_t n_claims;

@@ -6,7 +6,7 @@ foreach text : [['abi', '../ts/abi.h'], ['common', 'emit/common.inc'], ['plain',
 endforeach
 embedded += custom_target('users_prologue_text', input: ['embed.py', 'compile/users.inc'], output: 'users_prologue_text.c',
   command: [python, '@INPUT0@', 'users_prologue', '@INPUT1@', '@OUTPUT@', 'native/compile/users.h'])
-native_sources = [files('native.c', 'pieces.c', 'pieces_text.c', 'untracked.c'), embedded]
+native_sources = [files('native.c', 'pan_names.c', 'pieces.c', 'pieces_text.c', 'untracked.c'), embedded]
 subdir('compile')
 subdir('emit')
 native_lib = static_library('native', native_sources, include_directories: include, dependencies: external)

@@ -96,6 +96,8 @@ static struct native *open_shape(struct ir_model *model, const struct ir_actions
   if (native_emit(model, actions, shape, options, &source)) {
     native->emit = clock_now() - begin;
     native->ts.shape = shape;
+    if (model->embedded != NULL)
+      pieces_name_faults(model, shape);
     native->ts.pieces = model->embedded != NULL ? pieces_door(model) : NULL;
     native->ts.memory = model->embedded != NULL ? pieces_memory(model) : NULL;
     native->ts.is_serial = model->embedded != NULL;

@@ -25,6 +25,7 @@ struct pieces {
   struct users_code code;
   struct untracked *untracked; /* NULL: the text has no memory of its own */
   const struct pieces_table *table;
+  char *aborted; /* why the latest call that aborted did so; NULL: there is no uerror() */
 };
 
 /* ---- calls ------------------------------------------------------------------------------ */
@@ -55,6 +56,8 @@ static uint32_t call(const struct ts_pieces *door, uint32_t piece, uint8_t *row,
   const enum guard_crash crash = guard_call(call_piece, &c);
   if (p->untracked != NULL)
     untracked_after_call(p->untracked, piece);
+  if (crash == GUARD_ABORT && p->aborted != NULL)
+    pan_names_take_error(p->table->pan, p->aborted);
   if (crash == GUARD_STOPPED)
     return TS_PIECE_STOPPED;
   return crash != GUARD_FINE ? (uint32_t)crash : c.holds ? 0 : TS_PIECE_REFUSED;
@@ -71,20 +74,28 @@ static void pieces_close(void *context) {
 
 static bool compile(const struct ir_model *model, const struct native_options *options,
                     struct pieces *p, struct reason *why) {
+  const struct ir_embedded *c = model->embedded;
   struct text text;
   text_init(&text, p->budget, BUDGET_CODE);
   pieces_text(model, &text);
   bool done = false;
   if (text.failed) {
     reason_limit(why, "the memory budget has no room for the text");
+  } else if (c->arguments.n > UNIT_MOST_ARGUMENTS) {
+    text_printf(&why->text, "-I and --link may be given %u times in all", UNIT_MOST_ARGUMENTS);
+  } else if (c->needs_cc && options->compiler == NATIVE_TCC) {
+    text_puts(&why->text, "--link needs the system's compiler: leave out --compiler tcc");
   } else {
     const char *beside = dirname(arena_text(model->arena, model->name, strlen(model->name)));
     const struct unit unit = {.text = text.at,
                               .symbol = "cairn_pieces",
                               .abi = PIECES_VERSION,
                               .is_users = true,
-                              .folder = {beside}};
-    done = users_build(&p->code, &unit, options->compiler, p->budget, why);
+                              .folder = {beside},
+                              .argument = c->arguments.at,
+                              .n_arguments = c->arguments.n};
+    done = users_build(&p->code, &unit, c->needs_cc ? NATIVE_CC : options->compiler, p->budget,
+                       why);
   }
   text_free(&text);
   return done;
@@ -93,7 +104,8 @@ static bool compile(const struct ir_model *model, const struct native_options *o
 static void fail(struct ir_model *model, const struct reason *why,
                  struct native_failure *failure) {
   uint32_t line;
-  const char *sentence = users_sentence(model->arena, why, &line);
+  const char *sentence =
+      pan_names_explain(model->arena, users_sentence(model->arena, why, &line));
   failure->is_limit = why->is_limit;
   failure->why =
       line > 0 ? arena_printf(model->arena, "%s:%u: the embedded C cannot be compiled: %s",
@@ -184,6 +196,12 @@ bool pieces_open(struct ir_model *model, const struct native_options *options,
     p->untracked = untracked_open(model, &p->code, p->budget);
     p->table->regions(untracked_region, p->untracked);
     untracked_snapshot(p->untracked);
+    if (model->embedded->uses & IR_PUTRAIL)
+      untracked_interface(p->untracked)->requests = &p->table->pan->requests;
+  }
+  if (model->embedded->uses & IR_UERROR) {
+    p->aborted = arena_alloc(model->arena, PAN_NAMES_TEXT);
+    pan_names_take_error(p->table->pan, p->aborted);
   }
   model->embedded->loaded = p;
   return true;
@@ -217,6 +235,20 @@ const struct ts_range *pieces_unmatched(const struct ir_model *model, uint32_t *
       range[(*n)++] = (struct ts_range){x->first_slot, x->length};
   }
   return *n > 0 ? range : NULL;
+}
+
+/* A counterexample is replayed before it is shown, so the latest call is its own. */
+void pieces_name_faults(const struct ir_model *model, struct ts_shape *shape) {
+  const struct pieces *p = model->embedded->loaded;
+  if (p->aborted == NULL)
+    return;
+  struct ts_fault *fault = ARENA_ARRAY(model->arena, shape->n_faults + 1, struct ts_fault);
+  for (uint32_t i = 0; i < shape->n_faults; i++) {
+    fault[i] = shape->fault[i];
+    if (strcmp(fault[i].message, guard_sentence[GUARD_ABORT]) == 0)
+      fault[i].message = p->aborted;
+  }
+  shape->fault = fault;
 }
 
 const struct ts_pieces *pieces_door(const struct ir_model *model) {

@@ -3,6 +3,7 @@
 #define CAIRN_NATIVE_PIECES_H
 
 #include "native/native.h"
+#include "native/pan_names.h"
 
 /* Before the model is laid out: compiles the text, unless that is done, and gives length and
  * initial values to the variables of bytes that it keeps in the state. The code lives as long
@@ -13,6 +14,8 @@ bool pieces_open(struct ir_model *, const struct native_options *, struct budget
 void pieces_place(struct ir_model *);
 /* The ranges of slots that do not tell states apart, in the model's arena; NULL: none. */
 const struct ts_range *pieces_unmatched(const struct ir_model *, uint32_t *n);
+/* Once the shape has its faults: lets those of uerror() show the text of the latest call. */
+void pieces_name_faults(const struct ir_model *, struct ts_shape *);
 /* What compiled models call it through. */
 const struct ts_pieces *pieces_door(const struct ir_model *);
 /* NULL if the text has no memory of its own. */
@@ -34,8 +37,9 @@ struct pieces_table {
    * memory that mirrors the state vector or describes its layout (0). */
   void (*regions)(void (*report)(void *context, const void *at, size_t bytes, int untracked),
                   void *context);
+  struct pan_names *pan;
 };
-#define PIECES_VERSION 2u
+#define PIECES_VERSION 3u
 void pieces_text(const struct ir_model *, struct text *);
 
 #endif

@@ -269,7 +269,7 @@ static void put_begin(struct text *t, const struct ir_embedded *c) {
 
 /* See pieces_table.regions. */
 static void put_regions(struct text *t, const struct ir_model *m) {
-  static const char *const own[] = {"now", "cairn_pid", "cairn_at", "cairn_slot"};
+  static const char *const own[] = {"now", "cairn_pid", "cairn_at", "cairn_slot", "cairn_pan"};
   text_puts(t, "typedef void cairn_region(void *, const void *, size_t, int);\n"
                "static void cairn_regions(cairn_region *cairn_f, void *cairn_c) {\n"
                "  struct cairn_block *cairn_b = cairn_pinned;\n"
@@ -278,6 +278,8 @@ static void put_regions(struct text *t, const struct ir_model *m) {
                "    cairn_f(cairn_c, cairn_b, sizeof *cairn_b + cairn_b->size, 1);\n");
   for (size_t i = 0; i < sizeof own / sizeof *own; i++)
     text_printf(t, "  cairn_f(cairn_c, &%s, sizeof %s, 0);\n", own[i], own[i]);
+  if (m->embedded->uses & IR_PUTRAIL)
+    text_puts(t, "  cairn_f(cairn_c, &Nr_Trails, sizeof Nr_Trails, 0);\n");
   for (uint32_t i = 0; i < m->n_processes; i++)
     text_printf(t, "  cairn_f(cairn_c, cairn_frames_%u, sizeof cairn_frames_%u, 0);\n", i, i);
   for (uint32_t k = 0; k < m->embedded->kept.n; k++)
@@ -294,6 +296,7 @@ void pieces_text(const struct ir_model *model, struct text *t) {
     text_puts(t, "#define CAIRN_RESTORES_RANDOM\n");
   text_puts(t, users_prologue);
   text_puts(t, head);
+  pan_names_define(c->uses, t);
   put_frames(t, model);
   for (uint32_t i = 0; i < c->parts.n; i++) {
     put_line(t, c->parts.at[i].span);
@@ -314,12 +317,13 @@ void pieces_text(const struct ir_model *model, struct text *t) {
   for (uint32_t i = 0; i < c->pieces.n; i++)
     text_printf(t, "%s cairn_piece_%u", i > 0 ? "," : "", i);
   text_puts(t, c->pieces.n > 0 ? "};\n" : "0};\n");
-  text_printf(t,
-              "const struct {\n  unsigned version;\n  unsigned *at, *size;\n"
-              "  void (*begin)(void);\n  void (*initial)(unsigned, uchar *);\n"
-              "  int (*const *call)(uchar *, unsigned, unsigned, unsigned, int *);\n"
-              "  unsigned (*slot)[2];\n  void (*regions)(cairn_region *, void *);\n"
-              "} cairn_pieces = {%u, cairn_at, cairn_size, cairn_begin, cairn_initial, "
-              "cairn_call, cairn_slot, cairn_regions};\n",
-              PIECES_VERSION);
+  text_printf(
+      t,
+      "const struct {\n  unsigned version;\n  unsigned *at, *size;\n"
+      "  void (*begin)(void);\n  void (*initial)(unsigned, uchar *);\n"
+      "  int (*const *call)(uchar *, unsigned, unsigned, unsigned, int *);\n"
+      "  unsigned (*slot)[2];\n  void (*regions)(cairn_region *, void *);\n"
+      "  void *pan;\n} cairn_pieces = {%u, cairn_at, cairn_size, cairn_begin, cairn_initial, "
+      "cairn_call, cairn_slot, cairn_regions, &cairn_pan};\n",
+      PIECES_VERSION);
 }

@@ -32,7 +32,7 @@ static bool check_targets(struct options *o) {
 static bool check_stdout(struct options *o) {
   static const enum option file[] = {OPTION_JSON, OPTION_SVG, OPTION_HTML};
   const enum option shown[] = {OPTION_INTERACTIVE, OPTION_SEQUENCE, OPTION_STATS,
-                               o->command == COMMAND_SIM ? OPTION_QUIET : OPTION_STATS};
+                               o->command != COMMAND_CHECK ? OPTION_QUIET : OPTION_STATS};
   for (uint32_t i = 0; i < sizeof file / sizeof file[0]; i++)
     for (uint32_t k = 0; k < sizeof shown / sizeof shown[0]; k++)
       if (options_to_stdout(o, file[i]) && o->value[shown[k]].given)
@@ -91,6 +91,24 @@ static bool check_values(struct options *o) {
   return true;
 }
 
+/* Errors are numbered within one whole, unreduced search. */
+static bool check_numbering(struct options *o) {
+  static const enum option other[] = {OPTION_CHECKPOINT, OPTION_RESUME, OPTION_RUNS,
+                                      OPTION_QUERIES};
+  const struct option_value *v = o->value;
+  const enum option own = v[OPTION_ALL_TRAILS].given ? OPTION_ALL_TRAILS : OPTION_MAX_ERRORS;
+  for (uint32_t i = 0; i < sizeof other / sizeof *other && v[own].given; i++)
+    if (v[other[i]].given)
+      return options_wrong(o, "--%s numbers the errors of one whole search: leave out --%s",
+                           options_entry(own)->name, options_entry(other[i])->name);
+  const bool plans = v[OPTION_PLAN].given && v[OPTION_PLAN].number == OPTIONS_PLAN_AUTO;
+  const bool reduces = v[OPTION_REDUCE].given && !options_gives(o, OPTION_REDUCE, "none");
+  if (v[OPTION_ALL_TRAILS].given && (plans || reduces))
+    return options_wrong(o, "--all-trails needs every error, and %s skips some: leave it out",
+                         plans ? "--plan auto" : "--reduce");
+  return true;
+}
+
 static bool check_together(struct options *o) {
   static const struct {
     enum command command;
@@ -99,6 +117,10 @@ static bool check_together(struct options *o) {
   } clash[] = {
       {COMMAND_CHECK, OPTION_NO_PARENTS, OPTION_TRAIL,
        "a trail cannot be built without parent pointers"},
+      {COMMAND_CHECK, OPTION_NO_PARENTS, OPTION_ALL_TRAILS,
+       "a trail cannot be built without parent pointers"},
+      {COMMAND_TRAIL, OPTION_QUIET, OPTION_FULL, "only the model's own output is shown"},
+      {COMMAND_TRAIL, OPTION_QUIET, OPTION_SEQUENCE, "only the model's own output is shown"},
       {COMMAND_SIM, OPTION_INTERACTIVE, OPTION_SEED,
        "an interactive simulation makes no random choices"},
       {COMMAND_SIM, OPTION_INTERACTIVE, OPTION_STEPS,
@@ -120,7 +142,7 @@ static bool check_together(struct options *o) {
       return options_wrong(o, "--%s has no effect with --%s: %s",
                            options_entry(clash[i].b)->name, options_entry(clash[i].a)->name,
                            clash[i].why);
-  return check_files(o) && check_values(o);
+  return check_files(o) && check_values(o) && check_numbering(o);
 }
 
 bool options_parse(struct options *o, int argc, char **argv, struct option_given *room) {

@@ -5,6 +5,7 @@
  * deserves a suggestion. Nothing is allocated: values point into argv.
  */
 #include "options/options.h"
+#include "options/spin_words.h"
 
 #include "base/diag.h"
 
@@ -317,7 +318,7 @@ static bool take_option(struct options *o, int argc, char **argv, int *at) {
   } else {
     option = find_letter(word[1]);
     if (option == OPTIONS)
-      return options_wrong(o, "unknown option '%.40s'", word);
+      return options_wrong(o, "unknown option '%.40s'%s", word, spin_words_hint(o, word));
     if (word[2] != '\0' && option_table[option].kind == OPTION_FLAG)
       return options_wrong(o, "'%.40s': give each short option separately", word);
     equals = word[2] != '\0' ? word + 2 : NULL;

@@ -75,6 +75,12 @@ struct given_model {
   const struct cairn_model *functions;
 };
 
+/* A text that stands in for the file of this name. */
+struct given_file {
+  const char *name, *text;
+  uint32_t length;
+};
+
 struct options {
   const char *program; /* as it was called */
   enum command command;
@@ -87,6 +93,10 @@ struct options {
   char problem[320]; /* what was wrong, one sentence */
   FILE *messages; /* errors, warnings and notes go there: standard error, but for the library */
   const struct given_model *model; /* in place of the file of that name; NULL: there is none */
+  const struct given_file *file;
+  uint32_t n_files;
+  bool is_for_spin; /* made by `cairn spin`: the model is Promela, and its C code may run */
+  char **word;      /* of `cairn spin`, which reads them itself; ended by NULL */
   bool wants_help;
   enum option help_about; /* with wants_help: the option whose names are to be listed, or
                            * OPTIONS */
@@ -161,6 +171,11 @@ const struct command_entry *options_command(enum command);
 /* Notes what is wrong, unless something is already. Always false. */
 bool options_wrong(struct options *, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
+
+static inline bool options_keep_going(const struct options *o) {
+  return o->value[OPTION_KEEP_GOING].given || o->value[OPTION_MAX_ERRORS].given ||
+         o->value[OPTION_ALL_TRAILS].given;
+}
 
 static inline bool options_warn_truncation(const struct options *o) {
   return (o->value[OPTION_WARN].number & OPTIONS_TRUNCATION) != 0;

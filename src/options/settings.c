@@ -20,10 +20,10 @@ static bool is_recorded(enum option option) {
   return options_entry(option)->commands >> COMMAND_CHECK & 1;
 }
 
-/* A file never grants --allow-c. Of --warn only "truncation" affects the search. */
+/* A file never grants --allow-c or --link. Of --warn only "truncation" affects the search. */
 bool settings_has(enum option option) {
   return is_recorded(option) && option != OPTION_STATS && option != OPTION_DIAGNOSTICS &&
-         option != OPTION_ALLOW_C && option != OPTION_WARN;
+         option != OPTION_ALLOW_C && option != OPTION_LINK && option != OPTION_WARN;
 }
 
 const char *settings_text(const struct options *o, struct arena *arena) {

@@ -379,6 +379,19 @@ void steps_step(const struct steps *steps, uint64_t number, const struct ts_edge
     print_changes(steps, before, after, action, n);
 }
 
+static void put_print(void *out, const struct inside_note *note) {
+  if (note->kind == INSIDE_PRINT)
+    fputs(note->text, out);
+}
+
+void steps_output(const struct steps *steps, struct ts_event event, const uint8_t *before,
+                  uint32_t length) {
+  if (steps->inside == NULL || !inside_read(steps->inside, steps->ts, before, length, event))
+    return;
+  for (uint32_t i = 0; i < steps->inside->n_steps; i++)
+    inside_each(steps->inside, steps->ts->shape, i, put_print, steps->out);
+}
+
 /* Adds what the movers of one action do, after a bar. `statements`: without locations, but
  * where there is nothing else. */
 static void label_action(const struct ts_shape *shape, const struct ts_action *action,

@@ -47,6 +47,10 @@ void steps_propositions(const struct steps *, const char *label, struct proposit
 void steps_step(const struct steps *, uint64_t number, const struct ts_edge *edge,
                 const uint8_t *before, uint32_t before_length, const uint8_t *after);
 
+/* Only what the model prints in an event. */
+void steps_output(const struct steps *, struct ts_event, const uint8_t *before,
+                  uint32_t length);
+
 /* Lines are wrapped at this column: of the terminal, else 96. */
 int steps_columns(FILE *);
 

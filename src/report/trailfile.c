@@ -189,8 +189,23 @@ static bool take_text(struct reader *r, const char **value) {
   return true;
 }
 
+/* Each line of Spin's trails is three numbers with colons between them. */
+static bool is_of_spin(const struct reader *r) {
+  const char *at = r->source->text;
+  for (uint32_t i = 0; i < 3; i++) {
+    const size_t n = strspn(at, "-0123456789");
+    if (n == 0 || (i < 2 ? at[n] != ':' : at[n] != '\n' && at[n] != '\r'))
+      return false;
+    at += n + 1;
+  }
+  diag_error(r->diag, (struct span){r->source, 0, r->end},
+             "this trail was written by Spin, whose step numbers Cairn cannot follow");
+  diag_hint(r->diag, "verify the model again with Cairn, and replay the trail that it writes");
+  return true;
+}
+
 static bool read_head(struct reader *r, struct trailfile *trail) {
-  if (!next_line(r, "'cairn trail 3'"))
+  if (!next_line(r, "'cairn trail 3'") || is_of_spin(r))
     return false;
   if (!take_word(r, "cairn trail "))
     return damaged(r, "'cairn trail 3'");
@@ -340,7 +355,7 @@ static bool read_events(struct reader *r, struct search_trail *trail) {
 }
 
 static bool take_kind(struct reader *r, enum search_error_kind *kind) {
-  for (uint32_t k = SEARCH_ASSERTION; k <= SEARCH_EXCLUSIVE; k++)
+  for (uint32_t k = SEARCH_NO_ERROR; k <= SEARCH_EXCLUSIVE; k++)
     if (take_word(r, search_error_name((enum search_error_kind)k))) {
       *kind = (enum search_error_kind)k;
       return true;

@@ -87,9 +87,8 @@ static bool was_at(const struct work *w, uint32_t place) {
   return place != TS_NONE && w->place[place] != 0;
 }
 
-/* Hands out each, by proctype, then by place. False if memory ran out. */
-static bool each(const struct outcome *run, enum unreached_kind kind,
-                 void (*tell)(void *context, const struct ts_statement *), void *context) {
+bool unreached_each(const struct outcome *run, enum unreached_kind kind,
+                    void (*tell)(void *context, const struct ts_statement *), void *context) {
   const struct ts_shape *shape = run->shape;
   struct work w;
   uint32_t n = 0;
@@ -149,8 +148,8 @@ bool outcome_print_unreached(const struct outcome *run, FILE *out) {
     return false;
   struct printing unreached = {ts_notes(run->shape), out, "unreached", NULL};
   struct printing never = {ts_notes(run->shape), out, "never possible", NULL};
-  each(run, UNREACHED, print, &unreached);
-  each(run, UNREACHED_NEVER_POSSIBLE, print, &never);
+  unreached_each(run, UNREACHED, print, &unreached);
+  unreached_each(run, UNREACHED_NEVER_POSSIBLE, print, &never);
   return unreached.process != NULL || never.process != NULL;
 }
 
@@ -176,7 +175,7 @@ static void write_list(struct json *json, const struct outcome *run, const char 
     return;
   }
   json_array(json, key, false);
-  each(run, kind, write, json);
+  unreached_each(run, kind, write, json);
   json_close_array(json);
 }
 

@@ -298,7 +298,9 @@ static void say_violated(const struct outcome *run, FILE *out) {
             number_plural(r->error.trail.n_events));
   if (r->error.trail.n_cycle > 0)
     fprintf(out, ", a cycle of %s", number_grouped(r->error.trail.n_cycle).at);
-  if (run->counted_all && r->figures.errors > 1)
+  if (r->limit == SEARCH_MAX_ERRORS)
+    fprintf(out, "; stopped at error %s", number_grouped(r->figures.errors).at);
+  else if (run->counted_all && r->figures.errors > 1)
     fprintf(out,
             r->figures.forgetting.revisited > 0 ? "; errors were reached %s times"
                                                 : "; %s errors in all",

@@ -80,8 +80,9 @@ struct search {
   struct tree *tree; /* tree/tree.h; NULL: none is kept, nor will be */
   struct way way;    /* to a state */
   struct parents parents;
-  struct search_found found;   /* the error of the result */
-  struct ts_event *kept_trail; /* of an error that may not be the first after all */
+  struct search_found found;          /* the error of the result */
+  struct ts_event *kept_trail;        /* of an error that may not be the first after all */
+  struct ts_trail_requests *requests; /* of the model's code, if they are served; or NULL */
 
   struct worker *worker;
   double began, before; /* before: seconds that it took in other processes, less the pauses */
@@ -272,6 +273,18 @@ static inline bool search_is_decided(const struct search *s) {
   return s->result->error.kind != SEARCH_NO_ERROR && !s->options->keep_going;
 }
 
+/* error/each.c */
+
+/* Counts an error, and stops the search at the last one. False: that one came earlier. */
+bool worker_count_error(struct worker *);
+/* Hands out the trail of an error that was just counted, if the options ask for it. */
+void search_tell_error(struct search *, const struct search_error *,
+                       const struct search_found *);
+void search_tell_lasso(struct search *, const struct search_error *);
+/* With `requests`: before and after a state is fired. */
+void search_open_requests(struct search *);
+void search_serve_requests(struct search *, const struct open *);
+
 /* error/ways.c */
 
 /* Chooses one, unless the tree did. False if the budget is exhausted. */
@@ -315,7 +328,7 @@ bool worker_note_cycle(struct worker *, const struct ts_event *event, uint64_t n
  * store has been right about it. */
 static inline bool worker_wants_cycle(const struct worker *w) {
   return w->search->result->error.kind == SEARCH_NO_ERROR ||
-         !(w->search->store_kind->has & STORE_EXACT);
+         w->search->options->trails.of_errors || !(w->search->store_kind->has & STORE_EXACT);
 }
 
 /* error/shorten.c */

@@ -53,7 +53,7 @@ static bool next_asks(const struct worker *w) {
 static void ask(struct worker *w, struct open_range *range) {
   struct search *s = w->search;
   bool ahead = (w->order->traits & FRONTIER_AHEAD) && (s->store_kind->has & STORE_GUESSES) &&
-               !next_asks(w);
+               !next_asks(w) && s->requests == NULL;
   if (ahead && range->ask == OPEN_FIRST && range->from < range->to)
     fire_ahead(w, range);
   step_ask(w, range);

@@ -61,7 +61,8 @@ const char *search_limit_text(enum search_limit limit) {
       "the search to be resumed could not be read",
       "all questions were answered",
       "an event led back to the stack, where this reduction may lose states",
-      "the search gave way to another one"};
+      "the search gave way to another one",
+      "the limit on errors was reached"};
   return text[limit];
 }
 

@@ -26,7 +26,7 @@ static inline bool threads_and_serial(const struct rules_case *c) {
 }
 
 static inline bool threads_and_checks(const struct rules_case *c) {
-  return has_threads(c) && (c->asked & RULES_CHECKED);
+  return has_threads(c) && (c->asked & (RULES_CHECKED | RULES_EACH_ERROR));
 }
 
 static inline bool threads_and_fairness(const struct rules_case *c) {

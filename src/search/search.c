@@ -9,6 +9,8 @@
 #include "search/open.h"
 #include "search/tree/tree.h"
 
+#include "ts/memory.h"
+
 #include "base/array.h"
 #include "base/clock.h"
 #include "base/sink.h"
@@ -211,6 +213,7 @@ void search_begin(struct search *s, struct worker *w, const struct ts *ts,
   *result = (struct search_result){.budget = budget,
                                    .n_statements = ts_notes(ts->shape)->n_statements};
   result->error.index = result->error.trail.initial = TS_NONE;
+  result->next_trail = options->trails.of_errors;
   *s = (struct search){.ts = ts,
                        .shape = ts->shape,
                        .options = options,
@@ -218,6 +221,7 @@ void search_begin(struct search *s, struct worker *w, const struct ts *ts,
                        .result = result,
                        .store_kind = options->store.kind,
                        .worker = w,
+                       .requests = options->trails.write == NULL ? NULL : ts_trail_requests(ts),
                        .began = clock_now()};
   *w = (struct worker){.search = s,
                        .order = options->order.kind,

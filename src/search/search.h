@@ -32,8 +32,9 @@ enum search_limit {
   SEARCH_REVISITS, /* states are visited again and again */
   SEARCH_UNREADABLE, /* what was to be resumed is refused: the sink says why */
   SEARCH_ANSWERED,   /* who was shown each state has seen enough */
-  SEARCH_CYCLE,    /* an event led back to the stack, and the reduction may lose states then */
-  SEARCH_ABANDONED /* by the caller, in a pause */
+  SEARCH_CYCLE,     /* an event led back to the stack, and the reduction may lose states then */
+  SEARCH_ABANDONED, /* by the caller, in a pause */
+  SEARCH_MAX_ERRORS
 };
 
 enum search_error_kind {
@@ -187,6 +188,17 @@ struct search_parallel_options {
   uint32_t box_bytes;  /* for tests: of the buffer between two partitions; 0: chosen */
 };
 
+struct search_error;
+
+/* Numbered trails, handed out during a sequential search: of each error, and of each state in
+ * which the model's code asks for one (ts/memory.h). They have not been replayed. */
+struct search_trail_options {
+  /* The trail's `initial` is TS_NONE if it could not be made. NULL: no trails. */
+  void (*write)(void *context, long number, const struct search_error *);
+  void *context;
+  bool of_errors; /* numbers then begin at 1, and otherwise at 0 */
+};
+
 struct search_options {
   const struct engine *engine; /* NULL: that of states */
   enum search_fairness fairness;
@@ -197,7 +209,9 @@ struct search_options {
   struct search_limit_options limit;
   struct search_parallel_options parallel;
   bool deadlock_is_error;
-  bool keep_going;      /* count all errors, report the first */
+  bool keep_going;     /* count all errors, report the first */
+  uint64_t max_errors; /* with keep_going: stop after that many; 0: no limit */
+  struct search_trail_options trails;
   bool parents;         /* bfs: keep what counterexamples need (1.3 bytes per state) */
   bool as_found;        /* for benchmarks: a cycle is not made shorter */
   bool shortens;        /* a counterexample without a cycle is made shorter, too */
@@ -374,6 +388,7 @@ struct search_result {
                                                            * found; made for a move, or after
                                                            * memory has run out */
   uint32_t n_estimates;
+  long next_trail;                    /* its number, for search_trail_options */
   bool has_failed_event;              /* some event was an error without a successor */
   bool cut_in_move;                   /* the last move lost states, and the search ended */
   const struct store_kind *next_kind; /* memory ran out, and the states could have moved here,

@@ -101,6 +101,9 @@ static bool fire_state(struct worker *w, struct open *open) {
   struct rows *rows = open->into;
   uint32_t from = rows->batch.n;
   bool begins = open_begins(open), more;
+  const bool serves = __builtin_expect(w->search->requests != NULL, 0);
+  if (serves)
+    search_open_requests(w->search);
   if (open->ahead) {
     rows->batch.n = w->ahead.n;
     open->cursor = w->ahead.cursor;
@@ -112,6 +115,8 @@ static bool fire_state(struct worker *w, struct open *open) {
     w->reducer.how = CHOOSE_NOT;
     more = fire_again(w, open);
   }
+  if (serves)
+    search_serve_requests(w->search, open);
   if (w->reducer.chooses && begins)
     worker_count_choice(w, w->reducer.how, rows->batch.n - from);
   if (rows->batch.n == from) {

@@ -14,16 +14,30 @@ enum ts_memory_request {
   TS_MEMORY_COMPARE /* bring `has_changed` up to date */
 };
 
+#define TS_MOST_REQUESTS 64u
+
+/* The trails that the code has asked for by putrail(). Both the code and the search write. */
+struct ts_trail_requests {
+  long *next; /* Nr_Trails: the number of the next trail */
+  uint32_t n; /* may be more than there is room for */
+  long number[TS_MOST_REQUESTS];
+};
+
 struct ts_memory {
   void (*request)(struct ts_memory *, enum ts_memory_request);
-  bool has_changed;      /* at some time since the model was loaded */
-  const char *variable;  /* the first one seen to change; NULL: unknown */
-  struct ts_place place; /* of the code that changed it; file NULL: unknown */
+  bool has_changed;                   /* at some time since the model was loaded */
+  const char *variable;               /* the first one seen to change; NULL: unknown */
+  struct ts_place place;              /* of the code that changed it; file NULL: unknown */
+  struct ts_trail_requests *requests; /* NULL: the code makes none */
 };
 
 static inline void ts_memory_request(const struct ts *ts, enum ts_memory_request request) {
   if (ts->memory != NULL)
     ts->memory->request(ts->memory, request);
+}
+
+static inline struct ts_trail_requests *ts_trail_requests(const struct ts *ts) {
+  return ts->memory == NULL ? NULL : ts->memory->requests;
 }
 
 static inline bool ts_memory_has_changed(const struct ts *ts) {

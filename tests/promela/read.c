@@ -47,7 +47,8 @@ int main(int argc, char **argv) {
   if (source == NULL)
     fprintf(stderr, "%s: %s\n", path, why);
   else if (only_tokens)
-    status = !print_tokens(arena, diag, source, (struct promela_defines){defines, n});
+    status =
+        !print_tokens(arena, diag, source, (struct promela_defines){.at = defines, .n = n});
   else
     status =
         promela_read(arena, diag, source,

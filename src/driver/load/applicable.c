@@ -16,6 +16,10 @@ static const struct {
     {OPTION_SEND_FULL, 0, LANGUAGE_CHANNELS, true},
     {OPTION_END_QUEUES, 0, LANGUAGE_CHANNELS, true},
     {OPTION_SPIN, 0, LANGUAGE_SPIN, false},
+    {OPTION_INCLUDE, 0, LANGUAGE_SPIN, false},
+    {OPTION_CLAIM_FILE, 0, LANGUAGE_SPIN, false},
+    {OPTION_NO_XR_XS, 0, LANGUAGE_SPIN, false},
+    {OPTION_LINK, 0, LANGUAGE_SPIN, false},
     {OPTION_ALLOW_C, 0, LANGUAGE_SPIN, true},
     {OPTION_TOKEN_BITS, 0, LANGUAGE_TOKENS, false},
     {OPTION_PROPERTY, OPTIONS_ONE_SAFE | OPTIONS_BOUNDED, LANGUAGE_TOKENS, false},
@@ -39,7 +43,10 @@ static void heed_embedded(struct loaded *l) {
   if (l->model == NULL)
     return;
   if (l->model->embedded == NULL) {
-    if (l->how.allow_c && (l->language->heeds & LANGUAGE_SPIN))
+    if (l->how.n_links > 0)
+      fputs("warning: --link has no effect: there is no embedded C in the model\n",
+            l->o->messages);
+    if (l->o->value[OPTION_ALLOW_C].given && (l->language->heeds & LANGUAGE_SPIN))
       fputs("warning: --allow-c has no effect: there is no embedded C in the model\n",
             l->o->messages);
     return;
@@ -76,6 +83,9 @@ static void heed_control(const struct loaded *l) {
 static const char *why_unsaved(const struct loaded *l) {
   const struct ir_embedded *c = l->model == NULL ? NULL : l->model->embedded;
   const bool saves = l->o->value[OPTION_CHECKPOINT].given || l->o->value[OPTION_RESUME].given;
+  if (saves && c != NULL && (c->uses & IR_PUTRAIL))
+    return "models that call putrail() cannot be searched with --checkpoint and --resume: a "
+           "checkpoint does not save the number of the next trail";
   for (uint32_t k = 0; saves && c != NULL && k < c->kept.n; k++)
     if (c->kept.at[k].is_unmatched)
       return "models with \"UnMatched\" memory cannot be searched with --checkpoint and "

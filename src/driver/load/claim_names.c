@@ -1,6 +1,7 @@
 /* claim_names.c - see claim_names.h */
 #include "driver/load/claim_names.h"
 
+#include "ir/ir.h"
 #include "ts/claim.h"
 
 #include <string.h>
@@ -13,6 +14,16 @@ static bool is_called(const struct claim *claim, const char *name) {
 bool claim_names_given(const struct options *o, const struct claim *claim) {
   return options_gives(o, OPTION_CLAIM, claim->name) ||
          (claim->alias != NULL && options_gives(o, OPTION_CLAIM, claim->alias));
+}
+
+bool claim_names_has(const struct ir_model *model, const char *name) {
+  for (uint32_t i = 0; i < model->claims.n; i++)
+    if (is_called(&model->claims.at[i], name))
+      return true;
+  for (uint32_t i = 0; i < model->unasked.n; i++)
+    if (strcmp(model->unasked.at[i], name) == 0)
+      return true;
+  return false;
 }
 
 static bool has_claim(const struct ts_shape *shape, const char *name) {

@@ -14,4 +14,8 @@ const char *claim_names_unknown(struct arena *, const struct ts_shape *,
 /* Whether --claim selects the claim, by its name or its alias. */
 bool claim_names_given(const struct options *, const struct claim *);
 
+/* True if the model's text has a claim of this name, chosen or not. */
+struct ir_model;
+bool claim_names_has(const struct ir_model *, const char *name);
+
 #endif

@@ -57,6 +57,8 @@ uint64_t headers_hash(const struct loaded *l) {
                        : !(l->language->traits & LANGUAGE_IS_PROGRAM))
     return 0;
   scan(&h, l->source);
+  for (uint32_t i = 0; i < l->how.n_links; i++) /* from the current directory */
+    add_beside(&h, &(struct source){.name = ""}, l->how.link[i], (int)strlen(l->how.link[i]));
   for (uint32_t i = 0; i < h.found.n; i++) {
     hash = XXH3_64bits_withSeed(h.found.at[i]->text, h.found.at[i]->length, hash);
     scan(&h, h.found.at[i]);

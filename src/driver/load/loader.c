@@ -6,6 +6,7 @@
 #include "driver/load/loader.h"
 
 #include "driver/load/applicable.h"
+#include "driver/load/claim_names.h"
 #include "options/errors.h"
 
 #include "base/clock.h"
@@ -124,6 +125,10 @@ static enum native_compiler compiler_of(const struct options *o) {
 void loaded_read_how(struct loaded *l, const struct options *o) {
   const struct option_value *v = o->value;
   l->how.define = texts(l, o, OPTION_DEFINE, &l->how.n_defines);
+  l->how.include = texts(l, o, OPTION_INCLUDE, &l->how.n_includes);
+  l->how.claim_file = texts(l, o, OPTION_CLAIM_FILE, &l->how.n_claim_files);
+  l->how.link = texts(l, o, OPTION_LINK, &l->how.n_links);
+  l->how.ignores_xr_xs = v[OPTION_NO_XR_XS].given;
   l->how.claim = texts(l, o, OPTION_CLAIM, &l->how.n_claims);
   l->how.formula = texts(l, o, OPTION_LTL, &l->how.n_formulas);
   l->how.acceptance = (v[OPTION_PROPERTY].number & OPTIONS_ACCEPTANCE) != 0;
@@ -131,10 +136,23 @@ void loaded_read_how(struct loaded *l, const struct options *o) {
   l->how.sends_may_lose = v[OPTION_SEND_FULL].number == OPTIONS_LOSE;
   l->how.token_bits = 8u << v[OPTION_TOKEN_BITS].number; /* 8, 16, 32 in this order */
   l->how.end_needs_empty = v[OPTION_END_QUEUES].number == OPTIONS_EMPTY;
-  l->how.allow_c = v[OPTION_ALLOW_C].given;
+  l->how.allow_c = v[OPTION_ALLOW_C].given || o->is_for_spin;
   l->how.as_spin = v[OPTION_SPIN].given;
   l->how.compiler = compiler_of(o);
   l->how.no_remarks = (v[OPTION_WARN].number & OPTIONS_WARN_NO_SPIN) != 0;
+}
+
+/* source_read() prefers what an outer arena holds to the file of that name. */
+static void stand_in_for_files(struct loaded *l) {
+  for (uint32_t i = 0; i < l->o->n_files; i++) {
+    const struct given_file *file = &l->o->file[i];
+    struct source *source = source_make(l->arena, file->name, file->text, file->length);
+    source->earlier = *arena_sources(l->arena);
+    *arena_sources(l->arena) = source;
+  }
+  struct arena *inner = arena_inside(l->arena);
+  arena_guard(inner, arena_guard(l->arena, NULL));
+  l->arena = inner;
 }
 
 bool loaded_start(struct loaded *l, const struct options *o) {
@@ -152,6 +170,8 @@ bool loaded_start(struct loaded *l, const struct options *o) {
   if (setjmp(at) != 0)
     return loaded_spent(l);
   arena_guard(l->arena, &at);
+  if (o->n_files > 0)
+    stand_in_for_files(l);
   l->diag = diag_open(l->arena);
   loaded_read_how(l, o);
   arena_guard(l->arena, NULL);
@@ -171,7 +191,7 @@ static bool read_source(struct loaded *l) {
   l->source = source_read(l->arena, l->path, &why);
   if (l->source == NULL)
     return loaded_fail(l, clock_stop_requested() ? 3 : 2, "%s: %s", l->path, why);
-  l->language = language_of_file(l->path);
+  l->language = language_of_file(l->o->is_for_spin ? "model.pml" : l->path);
   if (l->language == NULL)
     l->language = language_of_text(l->source);
   if (l->language == NULL && strcmp(l->path, "-") == 0)
@@ -228,8 +248,13 @@ static bool add_claims(struct loaded *l) {
   for (uint32_t i = 0; i < l->how.n_formulas; i++) {
     const char *text = l->how.formula[i];
     if (!language_add_formula(l->language, l->model, l->diag,
-                              source_make(l->arena, "--ltl", text, (uint32_t)strlen(text))))
+                              source_make(l->arena, "--ltl", text, (uint32_t)strlen(text)))) {
+      if (claim_names_has(l->model, text))
+        diag_hint(l->diag,
+                  "--ltl takes a formula; to check the claim of this name, write --claim %s",
+                  text);
       return false;
+    }
   }
   for (uint32_t i = 0; i < l->how.n_claims; i++) {
     if (!language_is_automaton(l->how.claim[i]))
@@ -387,7 +412,7 @@ void loaded_close(struct loaded *l) {
   if (l->native != NULL)
     native_close(l->native);
   if (l->arena != NULL)
-    arena_close(l->arena);
+    arena_close(arena_outer(l->arena) != NULL ? arena_outer(l->arena) : l->arena);
   if (l->budget != NULL)
     budget_close(l->budget);
 }

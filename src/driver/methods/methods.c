@@ -252,6 +252,7 @@ static unsigned asked(const struct options *o) {
          (o->value[OPTION_NO_PARENTS].given ? RULES_NO_PARENTS : 0u) |
          (either(o, OPTION_CHECKPOINT, OPTION_RESUME) ? RULES_CHECKPOINT : 0u) |
          (either(o, OPTION_SELF_CHECK, OPTION_CHECK) ? RULES_CHECKED : 0u) |
+         (either(o, OPTION_ALL_TRAILS, OPTION_MAX_ERRORS) ? RULES_EACH_ERROR : 0u) |
          (o->value[OPTION_QUERIES].given ? RULES_FORMULAS : 0u) |
          (either(o, OPTION_LTL, OPTION_CLAIM) ? RULES_NAMED : 0u) |
          (o->value[OPTION_NO_DEADLOCK].given ||

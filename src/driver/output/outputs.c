@@ -121,16 +121,13 @@ static void note_labels(const struct loaded *l, struct trailfile *trail) {
       l->how.progress && (trail->merges || l->how.as_spin) && strcmp(claim, "progress") != 0;
 }
 
-/* A trail that cannot be written leaves the verdict as it is. */
-void outputs_write_trail(const struct plan *plan, const struct loaded *l, struct rerun *rerun,
-                         struct outcome *outcome) {
-  const struct options *o = l->o;
+struct trailfile outputs_trail(const struct plan *plan, const struct loaded *l,
+                               const struct rerun *rerun, const struct outcome *outcome) {
   struct trailfile trail = {
       .model = outcome->shape->name,
       .model_hash = l->ts->shape->model_hash,
       .claim = outcome->shape->product_of == NULL ? NULL : outcome->shape->product_of->name,
       .general = outcome->shape->product_of != NULL && outcome->shape->product_of->is_general,
-      .fairness = outcome_fairness(outcome),
       .n_options = rerun->n_trail_options,
       .option = rerun->trail_option,
       .n_invariants = plan->n_invariants,
@@ -138,18 +135,30 @@ void outputs_write_trail(const struct plan *plan, const struct loaded *l, struct
       .places = outcome->shape->places,
       .merges = (l->reductions & IR_MERGE) != 0,
       .is_revised = l->model != NULL && l->model->is_revised,
-      .merging = l->merging,
-      .error = outcome->result->error};
-  struct outfile out;
+      .merging = l->merging};
   note_labels(l, &trail);
+  return trail;
+}
+
+bool outputs_save_trail(const char *path, const struct trailfile *trail) {
+  struct outfile out;
+  if (!outfile_open(&out, path))
+    return false;
+  trailfile_write(out.file, trail);
+  return outfile_commit(&out);
+}
+
+/* A trail that cannot be written leaves the verdict as it is. */
+void outputs_write_trail(const struct plan *plan, const struct loaded *l, struct rerun *rerun,
+                         struct outcome *outcome) {
+  const struct options *o = l->o;
+  struct trailfile trail = outputs_trail(plan, l, rerun, outcome);
+  trail.fairness = outcome_fairness(outcome);
+  trail.error = outcome->result->error;
   rerun_choose(rerun, &trail);
   if (!may_write_trail(plan->loaded, rerun))
     return;
-  bool fine = outfile_open(&out, rerun->trail_path);
-  if (fine) {
-    trailfile_write(out.file, &trail);
-    fine = outfile_commit(&out);
-  }
+  const bool fine = outputs_save_trail(rerun->trail_path, &trail);
   if (fine && is_kept(rerun->trail_path))
     outcome->trail_file = rerun->trail_path;
   else if (!fine)

@@ -17,4 +17,10 @@ void outputs_write_trail(const struct plan *, const struct loaded *, struct reru
 /* Writes the JSON and JUnit files that were asked for. False after a message. */
 bool outputs_write_reports(const struct loaded *, const struct outcome *);
 
+/* What a trail of this search says besides its run and fairness. */
+struct trailfile outputs_trail(const struct plan *, const struct loaded *, const struct rerun *,
+                               const struct outcome *);
+/* False, with errno set, if the file cannot be written. */
+bool outputs_save_trail(const char *path, const struct trailfile *);
+
 #endif

@@ -26,15 +26,25 @@ static int stem_length(const char *path) {
   return dot == NULL || dot == base ? (int)strlen(path) : (int)(dot - path);
 }
 
-/* "dir/bakery.3.dve" -> "bakery.3.trail", and from number 2 on "bakery.3-2.trail". */
-static const char *name_of(const struct rerun *r, uint32_t number) {
-  const char *path = strcmp(r->loaded->path, "-") == 0 ? "model" : r->loaded->path;
+const char *rerun_default_name(const struct loaded *l, const char *suffix) {
+  const char *path = strcmp(l->path, "-") == 0 ? "model" : l->path;
   const char *slash = strrchr(path, '/');
   const char *base = slash == NULL ? path : slash + 1;
-  const int length = stem_length(base);
-  return number < 2 ? arena_printf(r->loaded->arena, "%.*s%s.trail", length, base, r->suffix)
-                    : arena_printf(r->loaded->arena, "%.*s%s-%u.trail", length, base, r->suffix,
-                                   number);
+  return arena_printf(l->arena, "%.*s%s.trail", stem_length(base), base, suffix);
+}
+
+/* From number 2 on "bakery.3-2.trail". */
+static const char *name_of(const struct rerun *r, uint32_t number) {
+  return rerun_default_name(
+      r->loaded,
+      number < 2 ? r->suffix : arena_printf(r->loaded->arena, "%s-%u", r->suffix, number));
+}
+
+void rerun_numbered(const struct rerun *r, const char *infix, long number, char *path,
+                    size_t size) {
+  const int stem = stem_length(r->trail_path);
+  snprintf(path, size, "%.*s%s.run-%ld%s", stem, r->trail_path, infix, number,
+           r->trail_path + stem);
 }
 
 /* Where the model is to come from once more: " < FILE" if standard input is a file. */
@@ -59,9 +69,13 @@ static const char *command_of(const struct rerun *r) {
   struct arena *arena = r->loaded->arena;
   const char *model = r->loaded->path, *trail = r->trail_path;
   bool dashes = (model[0] == '-' && model[1] != '\0') || trail[0] == '-';
+  const char *granted = r->loaded->how.allow_c ? "--allow-c " : "";
+  for (uint32_t i = 0; i < r->loaded->how.n_links; i++)
+    granted = arena_printf(arena, "%s--link %s ", granted,
+                           quoted_word(arena, r->loaded->how.link[i]));
   return arena_printf(arena, "%s trail %s%s%s %s%s", quoted_word(arena, r->loaded->o->program),
-                      r->loaded->how.allow_c ? "--allow-c " : "", dashes ? "-- " : "",
-                      quoted_word(arena, model), quoted_word(arena, trail), input_again(r));
+                      granted, dashes ? "-- " : "", quoted_word(arena, model),
+                      quoted_word(arena, trail), input_again(r));
 }
 
 /* The command line as it was typed, but resuming from this file. */

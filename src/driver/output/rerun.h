@@ -17,6 +17,12 @@ struct rerun {
   bool model_is_gone;                   /* it came from a pipe */
 };
 
+/* "dir/bakery.3.dve" gives "bakery.3.trail", with the suffix before the extension. */
+const char *rerun_default_name(const struct loaded *, const char *suffix);
+/* The name of a numbered trail: "bakery.3INFIX.run-7.trail". */
+void rerun_numbered(const struct rerun *, const char *infix, long number, char *path,
+                    size_t size);
+
 void rerun_prepare(struct rerun *, const struct loaded *, const struct checkpoint *);
 /* For a violation after the first: adds the name of the property (NULL: safety) to that of the
  * trail file, or its number if the name does not suit a file. False if --trail names a device

@@ -8,6 +8,8 @@
 #include "lang/lang.h"
 #include "lang/promela/parse/parser.h"
 
+#include <string.h>
+
 static const struct promela_grammar grammar = {promela_parse_primary, promela_parse_receive,
                                                promela_parse_block};
 
@@ -51,8 +53,8 @@ struct promela_expr *promela_read_condition(struct promela_model *model, struct 
   const uint32_t before = diag_errors(diag);
   struct promela_parser *p = start(model->arena, diag, model);
   struct arena *tokens;
-  if (!promela_preprocess(model->arena, diag, source, (struct promela_defines){NULL, 0},
-                          &p->text, &tokens))
+  if (!promela_preprocess(model->arena, diag, source, (struct promela_defines){0}, &p->text,
+                          &tokens))
     return NULL;
   declare_all(p, model);
   p->is_asked = true;
@@ -88,6 +90,21 @@ static bool read_tokens(struct promela_parser *p) {
   return diag_errors(p->diag) == before;
 }
 
+/* A file without braces or directives is a bare formula. NULL after an error. */
+static const struct source *read_claim(struct arena *arena, struct diag *diag,
+                                       const char *path) {
+  const char *why = NULL;
+  const struct source *file = source_read(arena, path, &why);
+  if (file == NULL) {
+    diag_error(diag, (struct span){0}, "cannot read the claim in '%.200s': %s", path, why);
+    return NULL;
+  }
+  if (strcspn(file->text, "{#") < file->length)
+    return file;
+  const char *text = arena_printf(arena, "ltl { %s\n}", file->text);
+  return source_make(arena, file->name, text, (uint32_t)strlen(text));
+}
+
 struct promela_model *promela_read(struct arena *arena, struct diag *diag,
                                    const struct source *source,
                                    const struct language_options *options) {
@@ -98,12 +115,22 @@ struct promela_model *promela_read(struct arena *arena, struct diag *diag,
   model->as_spin = options->as_spin;
   model->no_remarks = options->no_remarks;
   struct promela_parser *p = start(arena, diag, model);
+  const struct source **sequel =
+      ARENA_ARRAY(arena, options->n_claim_files + 1, const struct source *);
+  for (uint32_t i = 0; i < options->n_claim_files; i++) {
+    sequel[i] = read_claim(arena, diag, options->claim_file[i]);
+    if (sequel[i] == NULL)
+      return NULL;
+  }
+  const struct promela_defines given = {.at = options->define,
+                                        .n = options->n_defines,
+                                        .folder = options->include,
+                                        .n_folders = options->n_includes,
+                                        .sequel = sequel,
+                                        .n_sequels = options->n_claim_files};
   struct arena *tokens;
   const bool fine =
-      promela_preprocess(arena, diag, source,
-                         (struct promela_defines){options->define, options->n_defines},
-                         &p->text, &tokens) &&
-      read_tokens(p);
+      promela_preprocess(arena, diag, source, given, &p->text, &tokens) && read_tokens(p);
   arena_close(tokens);
   return fine ? model : NULL;
 }

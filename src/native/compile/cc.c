@@ -190,7 +190,7 @@ struct cc_job {
   void *context;
   const char *folder;
   char source[4200], object[4200], messages[4200], temporary[4200];
-  const char *argument[CC_MAX_WORDS + CC_FLAGS + 12];
+  const char *argument[CC_MAX_WORDS + CC_FLAGS + UNIT_MOST_ARGUMENTS + 14];
   char *environment[CC_MAX_ENVIRONMENT + 3];
 };
 
@@ -225,6 +225,12 @@ static void prepare(struct cc_job *job, const char *folder, const struct unit *u
   job->argument[n++] = "-o";
   job->argument[n++] = job->object;
   job->argument[n++] = job->source;
+  if (unit->n_arguments > 0) {
+    job->argument[n++] = "-x";
+    job->argument[n++] = "none";
+  }
+  for (uint32_t i = 0; i < unit->n_arguments; i++)
+    job->argument[n++] = unit->argument[i];
   n = 0;
   for (char **entry = environ; *entry != NULL && n < CC_MAX_ENVIRONMENT; entry++)
     if (!starts_with(*entry, "TMPDIR=") && !starts_with(*entry, "LC_ALL="))

@@ -5,6 +5,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#define UNIT_MOST_ARGUMENTS 256u
+
 /* What both compilers make of it exports one structure, whose first word is a version. */
 struct unit {
   const char *text;
@@ -16,7 +18,9 @@ struct unit {
    * to variables of its own, and what the compiler says is for the user. Ours needs nothing,
    * keeps no state, and an error in it is one of this program. */
   bool is_users;
-  const char *folder[2]; /* a user's: where to look for headers; NULL: no more */
+  const char *folder[2];       /* a user's: where to look for headers; NULL: no more */
+  const char *const *argument; /* a user's: more for the system's compiler, such as libraries */
+  uint32_t n_arguments;        /* at most UNIT_MOST_ARGUMENTS */
 };
 
 static inline bool unit_fits(const struct unit *unit, const void *symbol) {

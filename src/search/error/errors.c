@@ -21,9 +21,13 @@ struct finding {
 static void note(struct worker *w, const struct finding *found) {
   struct search *s = w->search;
   struct search_error *error = &s->result->error;
-  if (w->is_cut)
+  const struct search_error noted = {.kind = found->kind,
+                                     .index = found->index,
+                                     .in_last_event = found->in_last_event,
+                                     .trail.initial = TS_NONE};
+  if (w->is_cut || !worker_count_error(w))
     return;
-  w->figures.errors++;
+  search_tell_error(s, &noted, &found->at);
   if (error->kind != SEARCH_NO_ERROR) {
     if (!(w->order->traits & FRONTIER_SHORTEST))
       return;
@@ -31,10 +35,7 @@ static void note(struct worker *w, const struct finding *found) {
         (found->at.length == s->found.length && found->at.order >= s->found.order))
       return;
   }
-  *error = (struct search_error){.kind = found->kind,
-                                 .index = found->index,
-                                 .in_last_event = found->in_last_event,
-                                 .trail.initial = TS_NONE};
+  *error = noted;
   s->found = found->at;
   if (!s->way.lasts)
     search_replace_trail(s);

@@ -86,14 +86,15 @@ bool worker_note_cycle(struct worker *w, const struct ts_event *event, uint64_t 
     return true;
   if (!exact && !worker_trail_cycles(w, &trail))
     return true;
-  w->figures.errors++;
-  if (error->kind != SEARCH_NO_ERROR)
+  if (!worker_count_error(w))
     return true;
   const bool progress =
       s->shape->product_of != NULL && s->shape->product_of->kind == CLAIM_PROGRESS;
-  *error = (struct search_error){.kind = progress ? SEARCH_NONPROGRESS : SEARCH_ACCEPTANCE,
-                                 .index = TS_NONE,
-                                 .trail.initial = TS_NONE};
+  const enum search_error_kind kind = progress ? SEARCH_NONPROGRESS : SEARCH_ACCEPTANCE;
+  search_tell_lasso(s, &(struct search_error){.kind = kind, .index = TS_NONE, .trail = trail});
+  if (error->kind != SEARCH_NO_ERROR)
+    return true;
+  *error = (struct search_error){.kind = kind, .index = TS_NONE, .trail.initial = TS_NONE};
   if (n == 0)
     return true; /* nobody wants to know the way */
   s->result->trail_bytes = n * sizeof *event;

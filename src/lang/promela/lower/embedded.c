@@ -9,6 +9,8 @@
  */
 #include "lang/promela/lower/embedded.h"
 
+#include "lang/lang.h"
+
 #include <ctype.h>
 #include <string.h>
 
@@ -152,6 +154,21 @@ static void note_random(struct ir_embedded *c, const char *text) {
       }
 }
 
+/* What Cairn provides of pan's own names, unless the text defines them itself. */
+static void note_pan(struct ir_embedded *c, const char *text) {
+  struct embedded_word w = {.at = text};
+  while (embedded_next_word(&w)) {
+    const unsigned name = is_word(&w, "putrail") || is_word(&w, "Nr_Trails") ? IR_PUTRAIL
+                          : is_word(&w, "uerror") || is_word(&w, "Uerror")   ? IR_UERROR
+                                                                             : 0;
+    if (name == 0 || w.before == '.')
+      continue;
+    c->own |= is_definition(&w) ? name : 0;
+    c->uses = (c->uses | name) & ~c->own;
+    c->has_memory = true;
+  }
+}
+
 /* A file in quotes that C text includes is read along, and those that it includes: what was
  * read is part of what the model is known by. One that is not beside the text is the
  * compiler's. */
@@ -174,6 +191,7 @@ static void read_included(struct promela_lower *l, const char *text, const char 
       continue;
     const char *included = arena_text(l->arena, file->text, file->length);
     note_random(l->ir.embedded, included);
+    note_pan(l->ir.embedded, included);
     read_included(l, included, path, depth + 1);
   }
 }
@@ -229,8 +247,38 @@ void lower_note_c(struct promela_lower *l, const char *text, struct span span) {
   l->has_failed |= refuse_calls(l, text, span);
   note_features(l, text);
   note_random(l->ir.embedded, text);
+  note_pan(l->ir.embedded, text);
   read_included(l, text, l->model->source->name, 0);
   scan(l, text, &names);
+}
+
+/* Linked files are no part of the model's hash, since a trail does not name them. */
+static void read_linked(struct promela_lower *l, const char *path) {
+  struct arena *scratch = arena_inside(l->arena);
+  const char *why = NULL;
+  const struct source *file = source_read(scratch, path, &why);
+  if (file == NULL)
+    diag_error(l->diag, (struct span){0}, "cannot read '%.200s' to link it: %s", path, why);
+  else
+    note_pan(l->ir.embedded, file->text);
+  l->ir.embedded->has_memory = true;
+  arena_close(scratch);
+}
+
+void lower_note_links(struct promela_lower *l, const struct language_options *o) {
+  struct ir_embedded *c = l->ir.embedded;
+  if (c == NULL || l->has_failed)
+    return;
+  c->needs_cc = o->n_links > 0;
+  for (uint32_t i = 0; i < o->n_includes; i++) {
+    const char *word = arena_printf(l->arena, "-I%s", o->include[i]);
+    *ARENA_PUSH(l->arena, &c->arguments) = word;
+  }
+  for (uint32_t i = 0; i < o->n_links; i++) {
+    if (o->link[i][0] != '-')
+      read_linked(l, o->link[i]);
+    *ARENA_PUSH(l->arena, &c->arguments) = o->link[i];
+  }
 }
 
 void lower_note_parts(struct promela_lower *l) {

@@ -39,7 +39,7 @@ static void make_frames(struct promela_lower *l) {
 }
 
 /* Automata come before variables: a loop over a channel needs a counter. */
-static bool make_processes(struct promela_lower *l) {
+static bool make_processes(struct promela_lower *l, const struct language_options *o) {
   uint32_t errors = diag_errors(l->diag);
   for (uint32_t i = 0; i < l->model->proctypes.n; i++)
     if (l->frame[i].process != NULL)
@@ -53,7 +53,7 @@ static bool make_processes(struct promela_lower *l) {
   if (l->ir.embedded != NULL)
     lower_embedded(l);
   for (uint32_t i = 0; i < l->model->proctypes.n; i++)
-    if (l->frame[i].process != NULL)
+    if (l->frame[i].process != NULL && !o->ignores_xr_xs)
       lower_exclusive(l, &l->frame[i]);
   for (uint32_t i = 0; i < l->model->proctypes.n; i++)
     if (l->frame[i].process != NULL)
@@ -174,13 +174,14 @@ struct ir_model *lower_model(struct diag *diag, struct promela_model *model,
   lower_symbols(l);
   make_frames(l);
   lower_scan(l, options);
+  lower_note_links(l, options);
   if (l->has_failed)
     return NULL;
   make_active(l);
   check_active(l);
   check_templates(l);
   lower_unchecked(l);
-  if (diag_errors(diag) > errors || !make_processes(l))
+  if (diag_errors(diag) > errors || !make_processes(l, options))
     return NULL;
   if (!check_channels(l))
     return NULL;

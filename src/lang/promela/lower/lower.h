@@ -190,6 +190,8 @@ void lower_step(struct promela_lower *, const struct flow_node *, struct ir_edge
 /* C text, in this order: it is noted what it may assign to, an error if it may not run (text
  * NULL: there is none); variables of globals and processes get their members in C, and C's own
  * become variables; steps make pieces of text; and these learn their members. */
+/* Hands --link and -I on to the compiler of the C text, if there is any. */
+void lower_note_links(struct promela_lower *, const struct language_options *);
 void lower_note_parts(struct promela_lower *);
 void lower_note_c(struct promela_lower *, const char *text, struct span);
 void lower_embedded(struct promela_lower *);

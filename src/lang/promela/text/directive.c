@@ -7,6 +7,7 @@
 #include "lang/promela/text/preprocess.h"
 
 #include <string.h>
+#include <unistd.h>
 
 static struct promela_file *top_file(struct promela_preprocessor *pp) {
   return &pp->files.at[pp->files.n - 1];
@@ -138,6 +139,25 @@ static const char *path_beside(struct arena *arena, const char *from, const char
   return arena_printf(arena, "%.*s%.*s", (int)(slash - from + 1), from, (int)length, name);
 }
 
+/* A file that an outer arena holds need not be on the disk any more. */
+static bool exists(const struct promela_preprocessor *pp, const char *path) {
+  struct arena *outer = arena_outer(pp->kept);
+  return (outer != NULL && source_of_name(outer, path) != NULL) || access(path, F_OK) == 0;
+}
+
+/* Beside the including file, or else in a directory of -I. */
+static const char *find_file(struct promela_preprocessor *pp, const char *name,
+                             uint32_t length) {
+  const char *beside = path_beside(pp->arena, top_file(pp)->lexer.source->name, name, length);
+  for (uint32_t i = 0; i < pp->given.n_folders && *name != '/' && !exists(pp, beside); i++) {
+    const char *path =
+        arena_printf(pp->arena, "%s/%.*s", pp->given.folder[i], (int)length, name);
+    if (exists(pp, path))
+      return path;
+  }
+  return beside;
+}
+
 static bool is_open(const struct promela_preprocessor *pp, const char *path) {
   for (uint32_t i = 0; i < pp->files.n; i++)
     if (strcmp(pp->files.at[i].lexer.source->name, path) == 0)
@@ -147,8 +167,7 @@ static bool is_open(const struct promela_preprocessor *pp, const char *path) {
 
 static void include_file(struct promela_preprocessor *pp, const struct promela_token *name) {
   const struct span span = name->place.span;
-  const char *path = path_beside(pp->arena, top_file(pp)->lexer.source->name, name->text + 1,
-                                 name->length - 2);
+  const char *path = find_file(pp, name->text + 1, name->length - 2);
   for (uint32_t i = 0; i < pp->once.n; i++)
     if (source_same_file(pp->once.at[i], path))
       return;
@@ -315,9 +334,12 @@ static bool leave_file(struct promela_preprocessor *pp) {
                     "this #if is never closed by #endif");
     return false;
   }
-  if (pp->files.n == 1)
+  if (pp->files.n == 1 && pp->given.n_sequels == 0)
     return false;
-  pp->files.n--;
+  if (--pp->files.n == 0) {
+    pp->given.n_sequels--;
+    promela_pp_enter(pp, *pp->given.sequel++);
+  }
   return true;
 }
 

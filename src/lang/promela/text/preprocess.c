@@ -52,6 +52,22 @@ static const char *closest(struct promela_preprocessor *pp, const struct promela
   return diag_closest(wrong->name, names.at, names.n);
 }
 
+/* What takes the place of a macro with which Spin's users compile pan.c, or NULL. */
+static const char *instead_of(const char *name) {
+  static const char *const option[][2] = {
+      {"COLLAPSE", "--store collapse"}, {"MA", "--store automaton"},
+      {"HC", "--store compact"},        {"HC4", "--store compact"},
+      {"BITSTATE", "--store bitstate"}, {"NCORE", "--threads N"},
+      {"MEMLIM", "--memory SIZE"},      {"SAFETY", "--property safety"},
+      {"NP", "--property progress"},    {"NOCLAIM", "--claim none"},
+      {"NOREDUCE", "--reduce none"},    {"BFS", "--order bfs"},
+      {"XUSAFE", "--no-xr-xs"}};
+  for (size_t i = 0; i < sizeof option / sizeof *option; i++)
+    if (strcmp(name, option[i][0]) == 0)
+      return option[i][1];
+  return NULL;
+}
+
 static void warn_of_unused(struct promela_preprocessor *pp, const struct promela_macro *macro,
                            const struct promela_tokens *out) {
   if (macro == NULL || macro->is_used)
@@ -59,12 +75,16 @@ static void warn_of_unused(struct promela_preprocessor *pp, const struct promela
   const char *other = closest(pp, macro, out);
   diag_warning(pp->diag, (struct span){0}, "-D %s has no effect: the model never uses the name",
                macro->name);
-  if (other != NULL)
+  if (instead_of(macro->name) != NULL)
+    diag_hint(pp->diag, "for pan's -D%s, cairn check has %s", macro->name,
+              instead_of(macro->name));
+  else if (other != NULL)
     diag_hint(pp->diag, "did you mean '%s'?", arena_text(pp->kept, other, strlen(other)));
 }
 
 static bool preprocess(struct promela_preprocessor *pp, const struct source *source,
                        struct promela_defines defines, struct promela_tokens *out) {
+  pp->given = defines;
   pp->raw = promela_pp_raw;
   pp->expand = promela_pp_expand;
   struct promela_macro **given = ARENA_ARRAY(pp->arena, defines.n + 1, struct promela_macro *);

@@ -50,6 +50,7 @@ struct promela_preprocessor {
   struct promela_token (*raw)(struct promela_preprocessor *);
   void (*expand)(struct promela_preprocessor *, const struct promela_token *, uint32_t n,
                  struct promela_tokens *out);
+  struct promela_defines given; /* its sequels are those that are still to be read */
   bool failed;
   bool has_crossed; /* a macro's arguments ended on a later line than its name */
   uint32_t work, depth, n_opened;

@@ -196,9 +196,12 @@ const char *promela_join(struct arena *, const struct promela_token *, uint32_t 
 
 /* ---- preprocess.c ------------------------------------------- */
 
-struct promela_defines { /* of the command line: "NAME" or "NAME=VALUE" */
-  const char *const *at;
+struct promela_defines { /* what the command line adds to the text */
+  const char *const *at; /* "NAME" or "NAME=VALUE" */
   uint32_t n;
+  const char *const *folder;          /* for #include */
+  const struct source *const *sequel; /* texts that follow the model */
+  uint32_t n_folders, n_sequels;
 };
 
 /* Runs the preprocessor. False after an error. The last token is an END. The tokens are in an

@@ -1,0 +1,76 @@
+/* model.c - a first look at the model: its syntax, its claims and the files that it reads. */
+#include "cli/spin/spin.h"
+
+#include "driver/load/loader.h"
+#include "options/errors.h"
+
+#include "report/outfile.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+const char *spin_formula(struct spin *s) {
+  if (spin_has(s, SPIN_FORMULA))
+    return s->set[SPIN_FORMULA];
+  const char *why = NULL;
+  const struct source *file = source_read(s->arena, s->set[SPIN_FORMULA_IN], &why);
+  if (file == NULL)
+    fail_with(SPIN_FAILED, "%s: %s", s->set[SPIN_FORMULA_IN], why);
+  return file == NULL ? NULL : file->text;
+}
+
+static bool has_formula(const struct spin *s) {
+  return spin_has(s, SPIN_FORMULA) || spin_has(s, SPIN_FORMULA_IN);
+}
+
+/* The formula of -f describes the errors. It goes to a file, where a replay finds it again. */
+static bool write_formula(struct spin *s) {
+  const char *formula = spin_formula(s);
+  struct outfile out;
+  if (formula == NULL)
+    return false;
+  if (outfile_open(&out, SPIN_FORMULA_FILE)) {
+    fprintf(out.file, "ltl " SPIN_FORMULA_NAME " { !(%s\n) }\n", formula);
+    if (outfile_commit(&out))
+      return true;
+  }
+  return !fail_with(SPIN_FAILED, "cannot write " SPIN_FORMULA_FILE ": %s", strerror(errno));
+}
+
+bool spin_parse(struct spin *s, struct loaded *l, bool warns) {
+  *l = (struct loaded){0};
+  if (has_formula(s) && !spin_has(s, SPIN_PAN) && !write_formula(s))
+    return false;
+  if (has_formula(s))
+    spin_add(s, &s->reading, "--claim-file=" SPIN_FORMULA_FILE);
+  struct spin_words words = spin_command(s, "check");
+  spin_add(s, &words, "--property=acceptance");
+  struct options *o = spin_options(s, words, NULL);
+  if (o == NULL)
+    return false;
+  char *said = NULL;
+  size_t size = 0;
+  FILE *held = warns ? NULL : open_memstream(&said, &size);
+  o->messages = held != NULL ? held : stderr;
+  const bool fine = loaded_start(l, o) && loaded_parse(l, NULL, 0);
+  o->messages = stderr;
+  if (held != NULL && fclose(held) == 0 && !fine)
+    fputs(said, stderr);
+  free(said);
+  return fine;
+}
+
+/* Spin reads never claims before formulas, and runs the first that it read. */
+const struct claim *spin_default_claim(const struct spin *s, const struct loaded *l) {
+  const struct claim *first = NULL;
+  for (uint32_t i = 0; i < l->model->claims.n; i++) {
+    const struct claim *claim = &l->model->claims.at[i];
+    if (claim->kind == CLAIM_NEVER ||
+        (has_formula(s) && strcmp(claim->name, SPIN_FORMULA_NAME) == 0))
+      return claim;
+    if (first == NULL && claim->kind == CLAIM_FORMULA)
+      first = claim;
+  }
+  return first;
+}

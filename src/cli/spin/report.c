@@ -1,0 +1,165 @@
+/* report.c - the outcome of a search in pan's format. The figures are Cairn's own. */
+#include "cli/spin/spin.h"
+
+#include "options/errors.h"
+
+#include "report/unreached.h"
+
+#include <string.h>
+
+static void print_fault(const struct ts_fault *fault, enum search_error_kind kind) {
+  if (kind == SEARCH_EXCLUSIVE)
+    printf("error, partial order reduction invalid: %s", fault->message);
+  else if (kind == SEARCH_CLAIM)
+    printf("event_trace error: %s", fault->message);
+  else if (kind == SEARCH_ASSERTION)
+    printf("assertion violated (%s)", fault->message);
+  else if (strstr(fault->message, "index") != NULL && strstr(fault->message, "out of") != NULL)
+    printf("assertion violated - invalid array index: %s", fault->message);
+  else
+    fputs(fault->message, stdout);
+}
+
+void spin_print_error(const struct outcome *outcome) {
+  const struct search_error *error = &outcome->result->error;
+  const struct claim *claim = outcome->shape->product_of;
+  if (error->kind == SEARCH_NO_ERROR)
+    return;
+  fputs("pan:1: ", stdout);
+  if (error->kind == SEARCH_ACCEPTANCE)
+    fputs("acceptance cycle", stdout);
+  else if (error->kind == SEARCH_NONPROGRESS)
+    fputs("non-progress cycle", stdout);
+  else if (error->kind == SEARCH_INVALID_END || error->kind == SEARCH_DEADLOCK)
+    fputs("invalid end state", stdout);
+  else if (error->in_last_event || error->kind == SEARCH_MODEL_ERROR)
+    print_fault(&outcome->shape->fault[error->index], error->kind);
+  else if (claim != NULL && claim->kind == CLAIM_NEVER && error->kind == SEARCH_CLAIM)
+    fputs("end state in claim reached", stdout);
+  else
+    printf("assertion violated (%s)", outcome->shape->property[error->index].text);
+  printf(" (at depth %u)\n", error->trail.n_events - error->trail.n_cycle);
+}
+
+/* ---- unreached statements --------------------------------------------------------------- */
+
+struct listing {
+  const struct ts_notes *notes;
+  const char *process;
+  uint32_t n;
+};
+
+/* How many statements of the process come before `end`. */
+static uint32_t count_statements(const struct listing *l, const struct ts_statement *end) {
+  uint32_t n = 0;
+  for (const struct ts_statement *s = l->notes->statement; s < end; s++)
+    n += strcmp(s->process, l->process) == 0;
+  return n;
+}
+
+static void list_statement(void *context, const struct ts_statement *s) {
+  struct listing *l = context;
+  if (strcmp(s->process, l->process) != 0)
+    return;
+  l->n++;
+  fputc('\t', stdout);
+  fail_print_clean(stdout, s->place.file);
+  printf(":%u, state %u, \"%s\"\n", s->place.line, count_statements(l, s) + 1,
+         s->is_end ? "-end-" : s->text);
+}
+
+static void print_unreached(const struct outcome *outcome) {
+  const struct ts_notes *notes = ts_notes(outcome->shape);
+  const struct ts_statement *end = notes->statement + notes->n_statements;
+  for (const struct ts_statement *s = notes->statement; s < end; s++) {
+    struct listing l = {notes, s->process, 0};
+    if ((s > notes->statement && strcmp(s[-1].process, s->process) == 0) ||
+        count_statements(&l, s) > 0)
+      continue;
+    if (strcmp(s->process, ":init:") == 0 || strcmp(s->process, "init") == 0)
+      puts("unreached in init");
+    else
+      printf("unreached in proctype %s\n", s->process);
+    if (unreached_each(outcome, UNREACHED, list_statement, &l))
+      printf("\t(%u of %u states)\n", l.n, count_statements(&l, end));
+    else
+      puts("\t(no memory is left to list them)");
+  }
+}
+
+/* ---- the summary ------------------------------------------------------------------------ */
+
+/* Says why, unless an error is the reason. A cycle may end even a search that goes on after
+ * errors. */
+static bool is_incomplete(const struct outcome *outcome) {
+  const struct search_result *r = outcome->result;
+  const bool is_cut = r->limit != SEARCH_NO_LIMIT && r->limit != SEARCH_MAX_ERRORS;
+  const bool is_unchecked =
+      r->verdict == SEARCH_VERIFIED && outcome->verdict != OUTCOME_VERIFIED;
+  if (r->limit == SEARCH_MEMORY)
+    puts("pan: out of memory: reached -DMEMLIM bound or the memory of the machine");
+  else if (r->limit == SEARCH_INTERRUPTED)
+    puts("Interrupted");
+  else if (is_cut)
+    printf("pan: %s\n", search_limit_text(r->limit));
+  else if (outcome->reason != NULL || is_unchecked)
+    printf("pan: %s\n", outcome->reason != NULL ? outcome->reason
+                                                : "a property of the model was not checked");
+  return r->limit != SEARCH_NO_LIMIT || outcome->reason != NULL || is_unchecked ||
+         (r->error.kind != SEARCH_NO_ERROR &&
+          (!outcome->counted_all || outcome->search->engine != NULL));
+}
+
+static void print_properties(const struct spin *s, const struct spin_search *search) {
+  const bool is_np = spin_has(s, SPIN_NP), has_claim = search->claim != NULL || is_np;
+  if (has_claim)
+    printf("\tnever claim         \t+ (%s)\n", is_np ? ":np_:" : search->claim);
+  else
+    printf("\tnever claim         \t- (%s)\n",
+           spin_has(s, SPIN_NO_CLAIM) ? "not selected" : "none specified");
+  printf("\tassertion violations\t+%s\n", has_claim ? " (if within scope of claim)" : "");
+  if (spin_has(s, SPIN_SAFETY) || spin_has(s, SPIN_BFS))
+    puts("\tcycle checks       \t- (disabled by -DSAFETY)");
+  else
+    printf("\t%s cycles \t%s\n", is_np ? "non-progress" : "acceptance  ",
+           !search->acceptance && !search->progress ? "- (not selected)"
+           : spin_has(s, SPIN_FAIR)                 ? "+ (fairness enabled)"
+                                                    : "+ (fairness disabled)");
+  printf("\tinvalid end states\t%s\n", has_claim ? "- (disabled by never claim)"
+                                       : spin_has(s, SPIN_NO_ENDS) ? "- (disabled by -E flag)"
+                                                                   : "+");
+}
+
+static void print_figures(const struct outcome *outcome) {
+  const struct search_figures *f = &outcome->result->figures;
+  printf("\nState-vector %u byte, depth reached %llu, errors: %llu\n",
+         outcome->shape->max_bytes, (unsigned long long)f->depth,
+         (unsigned long long)f->errors);
+  printf("%9llu states, stored\n%9llu states, matched\n%9llu transitions (= stored+matched)\n",
+         (unsigned long long)f->stored, (unsigned long long)f->matched,
+         (unsigned long long)(f->stored + f->matched));
+  if (!(outcome->result->store->has & STORE_EXACT))
+    printf("\nlossy store: states may have been missed (%.3g wrong matches are expected)\n",
+           f->expected_wrong_matches);
+  printf("\nStats on memory usage (in Megabytes):\n%9.3f\ttotal actual memory usage\n\n",
+         (double)outcome->peak_resident / (1 << 20));
+}
+
+void spin_print_summary(const struct spin *s, const struct spin_search *search,
+                        const struct outcome *outcome) {
+  const struct search_result *r = outcome->result;
+  const bool is_cut = is_incomplete(outcome);
+  printf("\n(Cairn %s, with the command line of Spin Version 6.5.2)\n", outcome->version);
+  if (is_cut)
+    puts("Warning: Search not completed");
+  if (r->figures.choice.is_used)
+    puts("\t+ Partial Order Reduction");
+  printf("\n%s search for:\n", r->store->has & STORE_EXACT              ? "Full statespace"
+                               : strcmp(r->store->name, "compact") == 0 ? "Hash-Compact"
+                                                                        : "Bit statespace");
+  print_properties(s, search);
+  print_figures(outcome);
+  if (!is_cut && r->reached != NULL && !spin_has(s, SPIN_NO_UNREACHED))
+    print_unreached(outcome);
+  printf("\npan: elapsed time %.3g seconds\n", outcome->totals.seconds);
+}

@@ -1,0 +1,329 @@
+/* run.c - replay and simulation in Spin's format.
+ *
+ * Spin numbers statements where Cairn numbers events, so the statements of an atomic sequence
+ * are listed one by one. Variables are known, and shown, only after the whole event.
+ */
+#include "cli/spin/spin.h"
+#include "cli/spin/state.h"
+
+#include "cli/command.h"
+#include "cli/expand.h"
+#include "cli/shown.h"
+#include "options/errors.h"
+
+#include "base/bits.h"
+#include "report/steps.h"
+#include "ts/memory.h"
+
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+struct run {
+  struct spin *s;
+  const struct ts *ts;
+  const struct search_trail *trail; /* NULL in a simulation */
+  struct steps steps;               /* `previous` is the current state */
+  uint64_t step, most, skipped;     /* in statements */
+  uint32_t created, columns;        /* processes; those in the heading of -c */
+  const struct ts_action *action;   /* whose messages and output are being shown */
+};
+
+/* ---- steps ------------------------------------------------------------------------------ */
+
+static bool shows(const struct run *r, enum spin_setting setting) {
+  return spin_has(r->s, setting) && r->step >= r->skipped;
+}
+
+static void print_fields(const char *text) {
+  for (const char *c = text; *c != '\0'; c++)
+    if (*c != ' ')
+      fputc(*c, stdout);
+}
+
+static void print_in_column(struct run *r, const struct inside_note *note, uint32_t queue,
+                            uint32_t pid) {
+  if (r->columns < r->created) {
+    fputs("q\\p", stdout);
+    for (r->columns = 0; r->columns < r->created; r->columns++)
+      printf(" %3u", r->columns);
+    fputc('\n', stdout);
+  }
+  printf("%3u", queue);
+  for (uint32_t i = 0; i < pid; i++)
+    fputs("   .", stdout);
+  printf("   %s%c", spin_channel_name(note->channel), note->kind == INSIDE_SEND ? '!' : '?');
+  print_fields(note->text);
+  fputc('\n', stdout);
+}
+
+/* In a rendezvous the receiver is the last mover. */
+static void print_note(void *context, const struct inside_note *note) {
+  struct run *r = context;
+  const bool sends = note->kind == INSIDE_SEND;
+  const struct ts_mover *m =
+      &r->action->mover[note->kind == INSIDE_RECEIVE ? r->action->n_movers - 1 : 0];
+  struct spin_process p = {"", 0, 0};
+  spin_process_of(steps_mover(r->ts->shape, m), &p);
+  if (note->kind == INSIDE_PRINT) {
+    if (!spin_has(r->s, SPIN_NO_PRINTF) && r->step >= r->skipped)
+      printf("%*s%s", spin_has(r->s, SPIN_NO_INDENT) ? 0 : 6 + 4 * (int)p.pid, "", note->text);
+    return;
+  }
+  const uint32_t queue = spin_channel_number(r->ts->shape, note->channel, r->steps.previous);
+  if (shows(r, SPIN_COLUMNS)) {
+    print_in_column(r, note, queue, p.pid);
+  } else if (shows(r, sends ? SPIN_SENDS : SPIN_RECEIVES)) {
+    spin_print_mover(r->step, &p, m->place);
+    fputs(sends ? " Send " : " Recv ", stdout);
+    print_fields(note->text);
+    printf("\t%s queue %u (%s)\n", sends ? "->" : "<-", queue,
+           spin_channel_name(note->channel));
+  }
+}
+
+static void print_statements(const struct run *r, uint32_t action) {
+  for (uint32_t i = 0; i < r->action->n_movers && shows(r, SPIN_STATEMENTS); i++) {
+    const struct ts_mover *m = &r->action->mover[i];
+    struct spin_process p;
+    if (!spin_process_of(steps_mover(r->ts->shape, m), &p))
+      continue;
+    if (m->text == NULL || *m->text == '\0') {
+      printf("%3llu:\tproc %2u (%.*s:1) terminates\n", (unsigned long long)r->step, p.pid,
+             p.length, p.type);
+      continue;
+    }
+    spin_print_mover(r->step, &p, m->place);
+    printf(" (state %u)\t[%s]\n", action + 1, m->text);
+  }
+}
+
+static void print_failure(const struct run *r, struct ts_place place, const char *text,
+                          bool is_assertion) {
+  if (spin_has(r->s, SPIN_ONLY_PRINTF))
+    return;
+  fputs("spin: ", stdout);
+  fail_print_clean(stdout, place.file == NULL ? r->s->model : place.file);
+  printf(":%u, Error: %s\n", place.line, is_assertion ? "assertion violated" : text);
+  if (is_assertion)
+    printf("spin: text of failed assertion: assert(%s)\n", text);
+}
+
+static void show_event(struct run *r, const struct ts_edge *edge) {
+  const struct ts_shape *shape = r->ts->shape;
+  struct inside *inside = r->steps.inside;
+  const bool is_known = inside != NULL && inside_read(inside, r->ts, r->steps.previous,
+                                                      r->steps.previous_length, edge->event);
+  for (uint32_t i = 0; i < (is_known ? inside->n_steps : 1) && r->step < r->most; i++) {
+    const uint32_t action = is_known ? inside_action(inside, i) : edge->event.action;
+    r->action = &shape->action[action];
+    r->step++;
+    if (is_known && r->action->n_movers > 0)
+      inside_each(inside, shape, i, print_note, r);
+    print_statements(r, action);
+  }
+  if (edge->kind != TS_FINE && edge->fault < shape->n_faults)
+    print_failure(r, shape->fault[edge->fault].place, shape->fault[edge->fault].message,
+                  search_fault_error(shape, edge) == SEARCH_ASSERTION);
+}
+
+/* Moves on to a state; `before` is NULL for the initial one. */
+static void enter(struct run *r, const uint8_t *before, const uint8_t *state, uint32_t length) {
+  const struct ts_shape *shape = r->ts->shape;
+  for (uint32_t i = 0; i < shape->n_variables; i++) {
+    struct spin_process p;
+    if (!spin_is_alive(shape, i, state) ||
+        (before != NULL && spin_is_alive(shape, i, before)) ||
+        !spin_process_of(shape->variable[i].name, &p))
+      continue;
+    r->created++;
+    if (spin_has(r->s, SPIN_COLUMNS))
+      printf("proc %u = %.*s\n", p.pid, p.length, p.type);
+    else if (shows(r, SPIN_STATEMENTS) && before != NULL)
+      printf("Starting %.*s with pid %u\n", p.length, p.type, p.pid);
+    else if (shows(r, SPIN_STATEMENTS) && r->trail == NULL)
+      printf("  0:\tproc  - (:root:) creates proc %2u (%.*s)\n", p.pid, p.length, p.type);
+  }
+  if (before != NULL)
+    spin_print_values(
+        shape, state,
+        (struct spin_values){.globals = shows(r, SPIN_GLOBALS),
+                             .locals = shows(r, SPIN_LOCALS),
+                             .before = spin_has(r->s, SPIN_UNCHANGED) ? NULL : before});
+  ts_copy(shape, r->steps.previous, state, length);
+  r->steps.previous_length = length;
+}
+
+/* A step function for search_replay(). */
+static bool show_step(void *context, uint32_t n, const struct ts_edge *edge,
+                      const uint8_t *state, uint32_t length) {
+  struct run *r = context;
+  if (edge != NULL)
+    show_event(r, edge);
+  if (edge == NULL || edge->kind != TS_MODEL_ERROR)
+    enter(r, edge == NULL ? NULL : r->steps.previous, state, length);
+  if (r->trail != NULL && r->trail->n_cycle > 0 &&
+      n == r->trail->n_events - r->trail->n_cycle && !spin_has(r->s, SPIN_ONLY_PRINTF))
+    puts("  <<<<<START OF CYCLE>>>>>");
+  if (spin_has(r->s, SPIN_FLUSH))
+    fflush(stdout);
+  return r->step < r->most && !ferror(stdout);
+}
+
+static bool begin(struct run *r, const struct ts *ts, struct loaded *l) {
+  r->ts = ts;
+  r->most = spin_number(r->s, SPIN_STEPS, 0);
+  r->most = r->most == 0 ? UINT64_MAX : r->most;
+  r->skipped = spin_number(r->s, SPIN_SKIP, 0);
+  return steps_open(&r->steps, ts, stdout, l->budget);
+}
+
+static void print_end(const struct run *r) {
+  if (spin_has(r->s, SPIN_ONLY_PRINTF))
+    return;
+  if (r->step >= r->most)
+    printf("-------------\ndepth-limit (-u%llu steps) reached\n", (unsigned long long)r->most);
+  else if (r->trail != NULL)
+    printf("spin: trail ends after %llu steps\n", (unsigned long long)r->step);
+  if (spin_has(r->s, SPIN_NO_FINAL))
+    return;
+  if (spin_has(r->s, SPIN_COLUMNS))
+    puts("-------------\nfinal state:\n-------------");
+  spin_print_final(r->ts->shape, r->steps.previous, r->step, spin_has(r->s, SPIN_LOCALS));
+  printf("%u process%s created\n", r->created, r->created == 1 && r->trail == NULL ? "" : "es");
+}
+
+/* -M draws the chart as a picture, for which Spin would start Tcl/Tk. */
+static void add_chart(struct spin *s, struct spin_words *words) {
+  if (!spin_has(s, SPIN_CHART))
+    return;
+  spin_add(s, words, "--svg=%s.svg", spin_base_name(s));
+  fputs("spin: the chart goes to ", stdout);
+  fail_print_clean(stdout, spin_base_name(s));
+  puts(".svg");
+}
+
+/* ---- replay ----------------------------------------------------------------------------- */
+
+static bool show_trail(const struct shown *shown) {
+  const struct search_error *error = shown->error;
+  struct run r = {.s = shown->context, .trail = &error->trail};
+  struct budget *budget = shown->loaded->budget;
+  const bool fine = begin(&r, shown->ts, shown->loaded) &&
+                    search_replay(r.ts, r.trail, budget, show_step, &r);
+  if (fine && r.step < r.most && !error->in_last_event && error->kind == SEARCH_CLAIM) {
+    const struct ts_property *p = &r.ts->shape->property[error->index];
+    const bool is_formula = p->kind == TS_PROPERTY_FORMULA;
+    print_failure(&r, p->place, is_formula ? p->text : "end state in claim reached",
+                  is_formula);
+  }
+  if (fine)
+    print_end(&r);
+  steps_close(&r.steps, budget);
+  return fine || loaded_fail(shown->loaded, 3, "the memory budget was reached");
+}
+
+/* pan writes to the current directory, and Spin looks beside the model. */
+static const char *find_trail(const struct spin *s) {
+  if (spin_has(s, SPIN_TRAIL))
+    return s->set[SPIN_TRAIL];
+  const uint64_t n = spin_number(s, SPIN_REPLAY, 0);
+  const char *number = n == 0 ? "" : s->set[SPIN_REPLAY];
+  const char *suffix = spin_has(s, SPIN_SUFFIX) ? s->set[SPIN_SUFFIX] : "trail";
+  const char *here = arena_printf(s->arena, "%s%s.%s", spin_base_name(s), number, suffix);
+  const char *beside = arena_printf(s->arena, "%s%s.%s", s->model, number, suffix);
+  if (access(here, F_OK) == 0 || access(beside, F_OK) == 0)
+    return access(here, F_OK) == 0 ? here : beside;
+  fail_with(SPIN_FAILED,
+            "cannot find trail file %s: verify the model first, or name the file with -k",
+            here);
+  return NULL;
+}
+
+int spin_replay(struct spin *s) {
+  const char *trail = find_trail(s);
+  if (trail == NULL)
+    return SPIN_FAILED;
+  if (spin_has(s, SPIN_ONLY_PRINTF))
+    s->set[SPIN_NO_INDENT] = "";
+  else if (spin_has(s, SPIN_PAN) && !spin_has(s, SPIN_COLUMNS))
+    s->set[SPIN_STATEMENTS] = "";
+  struct spin_words words = spin_command(s, "trail");
+  spin_add(s, &words, "--warn=no-spin");
+  add_chart(s, &words);
+  const struct options *o = spin_options(s, words, trail);
+  if (o == NULL)
+    return SPIN_FAILED;
+  const int status =
+      spin_has(s, SPIN_CHART) ? command_trail(o) : command_trail_with(o, show_trail, s);
+  return status == 0 ? 0 : SPIN_FAILED;
+}
+
+/* ---- simulation ------------------------------------------------------------------------- */
+
+/* Until nothing can move, an error or the limit of -u. False if memory ran out. */
+static bool walk(struct run *r, struct expand *expand, bool *has_failed) {
+  uint64_t random =
+      spin_number(r->s, SPIN_SEED, (uint64_t)time(NULL) << 22 ^ (uint64_t)getpid());
+  uint8_t *row = expand->batch.rows;
+  memset(row, 0, expand->batch.stride);
+  ts_memory_request(r->ts, TS_MEMORY_RESET);
+  const uint32_t length = ts_code(r->ts)->initial(r->ts, 0, row);
+  for (bool goes_on = show_step(r, 0, NULL, row, length); goes_on && !*has_failed;) {
+    ts_memory_request(r->ts, TS_MEMORY_MARK);
+    if (!expand_state(expand, r->steps.previous, r->steps.previous_length))
+      return false;
+    if (expand->batch.n == 0)
+      break;
+    const uint32_t i = (uint32_t)(bits_next_random(&random) % expand->batch.n);
+    const struct ts_edge *edge = &expand->batch.edge[i];
+    goes_on = show_step(r, 0, edge, expand_row(expand, i), edge->length);
+    *has_failed = edge->kind != TS_FINE;
+  }
+  for (uint32_t i = 0; i < r->ts->shape->n_variables && expand->batch.n == 0; i++)
+    if (spin_is_alive(r->ts->shape, i, r->steps.previous)) {
+      printf("%*stimeout\n", spin_has(r->s, SPIN_NO_INDENT) ? 0 : 6, "");
+      break;
+    }
+  print_end(r);
+  return true;
+}
+
+static int simulate(struct spin *s, const struct options *o) {
+  struct loaded l;
+  struct run r = {.s = s};
+  struct expand expand = {0};
+  bool has_failed = false, fine = loaded_start(&l, o);
+  l.places = IR_MAX_LIVE;
+  fine = fine && loaded_parse(&l, NULL, 0) && loaded_compile(&l, o, false);
+  if (fine) {
+    fine = (begin(&r, l.ts, &l) && expand_open(&expand, l.ts, l.budget) &&
+            walk(&r, &expand, &has_failed)) ||
+           loaded_fail(&l, 3, "the memory budget was reached");
+    if (expand.budget != NULL)
+      expand_close(&expand);
+    steps_close(&r.steps, l.budget);
+  }
+  loaded_close(&l);
+  return fine && !has_failed ? 0 : SPIN_FAILED;
+}
+
+/* As in Spin, claims play no part. */
+int spin_simulate(struct spin *s) {
+  struct spin_words words = spin_command(s, "sim");
+  const bool by_hand = spin_has(s, SPIN_INTERACTIVE), draws = spin_has(s, SPIN_CHART);
+  spin_add(s, &words, "--claim=none");
+  add_chart(s, &words);
+  if (by_hand)
+    spin_add(s, &words, "--interactive");
+  if (draws && !by_hand && spin_number(s, SPIN_STEPS, 0) > 0)
+    spin_add(s, &words, "--steps=%s", s->set[SPIN_STEPS]);
+  if (draws && !by_hand && spin_has(s, SPIN_SEED))
+    spin_add(s, &words, "--seed=%s", s->set[SPIN_SEED]);
+  const struct options *o = spin_options(s, words, NULL);
+  if (o == NULL)
+    return SPIN_FAILED;
+  if (by_hand || draws)
+    return command_sim(o) > 1 ? SPIN_FAILED : 0;
+  return simulate(s, o);
+}

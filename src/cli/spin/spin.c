@@ -1,0 +1,69 @@
+/* spin.c - `cairn spin`: what the flags ask for. See spin.h. */
+#include "cli/spin/spin.h"
+
+#include "cli/command.h"
+#include "options/errors.h"
+
+static const char help[] =
+    "cairn spin ARGS...: take the command line of Spin\n"
+    "  spin [FLAGS] -a MODEL            write a pan.c that runs Cairn\n"
+    "  spin [FLAGS] -run [PAN] MODEL    verify; also -search\n"
+    "  spin [FLAGS] [SHOW] MODEL        simulate; -nSEED, -i\n"
+    "  spin [FLAGS] [SHOW] -t[N] MODEL  replay a trail; also -k FILE\n"
+    "  spin -f FORMULA                  print a never claim; also -F FILE\n"
+    "  spin -V                          print the version\n"
+    "FLAGS  -DNAME -E-IDIR -N FILE -f FORMULA -F FILE -m -link FILE -o1 ... -o5\n"
+    "SHOW   -p -g -l -s -r -c -M -w -T -B -b -X -v -uN -jN\n"
+    "PAN    -a -l -f -N NAME -E -q -cN -e -n -i -I -mN -wN -kN -hN -RSN -QN -tSUFFIX\n"
+    "       -r[N] -S -C -ltl NAME -safety -np -noclaim -noreduce -bfs -collapse -hc\n"
+    "       -bitstate -link FILE -DSAFETY -DNP -DNOCLAIM -DNOREDUCE -DXUSAFE -DBFS\n"
+    "       -DCOLLAPSE -DMA -DHC -DBITSTATE -DNCORE=N -DMEMLIM=N\n"
+    "Embedded C runs without --allow-c. See \"Coming from Spin\" in the manual.\n"
+    "Exit: 0 done, whether or not errors were found; 1 failed\n";
+
+static int print_claim(struct spin *s) {
+  struct spin_words words = {0};
+  spin_add(s, &words, "cairn");
+  spin_add(s, &words, "automaton");
+  spin_add(s, &words, "--format=never");
+  s->model = spin_formula(s);
+  const struct options *o = s->model == NULL ? NULL : spin_options(s, words, NULL);
+  return o != NULL && command_automaton(o) == 0 ? 0 : SPIN_FAILED;
+}
+
+static int dispatch(struct spin *s) {
+  const bool is_pan = spin_has(s, SPIN_PAN) || spin_has(s, SPIN_RUN);
+  if (spin_has(s, SPIN_HELP))
+    return fputs(help, stdout) == EOF;
+  if (spin_has(s, SPIN_VERSION))
+    return puts("Spin Version 6.5.2 -- not Spin, but its command line in "
+                "Cairn " CAIRN_VERSION) == EOF;
+  if (s->model == NULL && (spin_has(s, SPIN_FORMULA) || spin_has(s, SPIN_FORMULA_IN)))
+    return print_claim(s);
+  if (s->model == NULL)
+    return fail_with(SPIN_FAILED,
+                     "the model is missing: it is the last argument; see cairn help spin");
+  if (spin_has(s, SPIN_PAN) && !spin_take_files(s))
+    return SPIN_FAILED;
+  if (spin_has(s, SPIN_REPLAY) || spin_has(s, SPIN_TRAIL) || spin_has(s, SPIN_ONLY_PRINTF) ||
+      (is_pan && spin_has(s, SPIN_COLUMNS)))
+    return spin_replay(s);
+  if (is_pan)
+    return spin_verify(s);
+  return spin_has(s, SPIN_GENERATE) ? spin_generate(s) : spin_simulate(s);
+}
+
+int command_spin(const struct options *o) {
+  struct budget *budget = budget_open(0);
+  struct spin s = {.arena = budget == NULL ? NULL : arena_open(budget, BUDGET_OTHER),
+                   .word = o->word};
+  int status = SPIN_FAILED;
+  if (s.arena == NULL)
+    fail_with(SPIN_FAILED, "out of memory");
+  else if (spin_read_flags(&s))
+    status = dispatch(&s);
+  arena_close(s.arena);
+  if (budget != NULL)
+    budget_close(budget);
+  return status;
+}

@@ -1,0 +1,125 @@
+/* state.c - processes, variables and channels of a state, as Spin writes them. */
+#include "cli/spin/state.h"
+
+#include "options/errors.h"
+
+#include "report/steps.h"
+#include "report/value.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+bool spin_process_of(const char *name, struct spin_process *p) {
+  const char *bracket = strchr(name, '[');
+  if (bracket != NULL)
+    *p = (struct spin_process){name, (int)(bracket - name),
+                               (uint32_t)strtoul(bracket + 1, NULL, 10)};
+  return bracket != NULL;
+}
+
+bool spin_is_alive(const struct ts_shape *shape, uint32_t i, const uint8_t *state) {
+  const struct ts_variable *v = &shape->variable[i];
+  return v->is_location && strchr(v->name, '[') != NULL &&
+         ts_is_there(shape, v->first_slot, state);
+}
+
+void spin_print_mover(uint64_t step, const struct spin_process *p, struct ts_place place) {
+  printf("%3llu:\tproc %2u (%.*s:1) ", (unsigned long long)step, p->pid, p->length, p->type);
+  fail_print_clean(stdout, place.file == NULL ? "-" : place.file);
+  printf(":%u", place.line);
+}
+
+uint32_t spin_channel_number(const struct ts_shape *shape, const char *name,
+                             const uint8_t *state) {
+  for (uint32_t n = 1, index; (index = ts_channel_numbered(shape, n, state)) != TS_NONE; n++)
+    if (strcmp(ts_notes(shape)->channel[index].name, name) == 0)
+      return n;
+  return 0;
+}
+
+const char *spin_channel_name(const char *name) {
+  const char *local = strstr(name, "]:");
+  return local == NULL ? name : local + 2;
+}
+
+/* "[<a, 1>, <b, 2>]" becomes "[a,1][b,2]". */
+static void print_messages(const char *text) {
+  bool is_inside = false;
+  for (const char *c = text; *c != '\0' && strcmp(text, "[]") != 0; c++)
+    if (*c == '<' || *c == '>')
+      is_inside = *c == '<';
+    else if (*c == ',' && !is_inside)
+      fputs("][", stdout);
+    else if (*c != ' ')
+      fputc(*c, stdout);
+}
+
+static void print_value(const struct ts_shape *shape, const uint8_t *state,
+                        const struct value *value) {
+  const char *name = spin_channel_name(value->name);
+  struct spin_process p;
+  if (value->is_channel) {
+    printf("\t\tqueue %u (%s): ", spin_channel_number(shape, value->name, state), name);
+    print_messages(value->text);
+    fputc('\n', stdout);
+  } else if (name != value->name && spin_process_of(value->name, &p)) {
+    printf("\t\t%.*s(%u):%s = %s\n", p.length, p.type, p.pid, name, value->text);
+  } else {
+    printf("\t\t%s = %s\n", name, value->text);
+  }
+}
+
+/* Variables without a place are Cairn's own, such as the number of processes. */
+void spin_print_values(const struct ts_shape *shape, const uint8_t *state,
+                       struct spin_values which) {
+  for (uint32_t i = 0; i < shape->n_slots && (which.globals || which.locals); i++) {
+    const struct ts_variable *v = &shape->variable[shape->slot[i].variable];
+    struct value value;
+    if (v->is_location || !value_read(shape, i, state, &value) || value.is_own ||
+        (v->place.file == NULL && !value.is_channel))
+      continue;
+    const bool is_local = spin_channel_name(value.name) != value.name;
+    if (!(is_local ? which.locals : which.globals) ||
+        (which.process != NULL &&
+         strncmp(value.name, which.process, strlen(which.process)) != 0))
+      continue;
+    if (which.before == NULL || value_differs(shape, &value, i, which.before, state))
+      print_value(shape, state, &value);
+  }
+}
+
+/* The place of a statement that leaves the location. */
+static struct ts_place place_of(const struct ts_shape *shape, const struct ts_variable *v,
+                                const char *location) {
+  for (uint32_t a = 0; a < shape->n_actions; a++)
+    for (uint32_t i = 0; i < shape->action[a].n_movers; i++) {
+      const struct ts_mover *m = &shape->action[a].mover[i];
+      if (m->from != NULL && strcmp(m->from, location) == 0 &&
+          strcmp(steps_mover(shape, m), v->name) == 0)
+        return m->place;
+    }
+  return v->place;
+}
+
+void spin_print_final(const struct ts_shape *shape, const uint8_t *state, uint64_t step,
+                      bool locals) {
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < shape->n_variables; i++)
+    n += spin_is_alive(shape, i, state);
+  if (n == 0)
+    return;
+  printf("#processes: %u\n", n);
+  spin_print_values(shape, state, (struct spin_values){.globals = true});
+  for (uint32_t i = shape->n_variables; i-- > 0;) {
+    const struct ts_variable *v = &shape->variable[i];
+    struct spin_process p;
+    if (!spin_is_alive(shape, i, state) || !spin_process_of(v->name, &p))
+      continue;
+    const uint32_t at = (uint32_t)ts_value(&shape->slot[v->first_slot], state);
+    const char *location = at < v->n_values && v->values[at] != NULL ? v->values[at] : "";
+    const bool may_end = strcmp(location, "-end-") == 0 || strncmp(location, "end", 3) == 0;
+    spin_print_mover(step, &p, place_of(shape, v, location));
+    printf(" (state %u)%s\n", at + 1, may_end ? " <valid end state>" : "");
+    spin_print_values(shape, state, (struct spin_values){.locals = locals, .process = v->name});
+  }
+}

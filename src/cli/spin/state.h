@@ -1,0 +1,35 @@
+/* state.h - processes, variables and channels of a state, as Spin writes them. */
+#ifndef CAIRN_CLI_SPIN_STATE_H
+#define CAIRN_CLI_SPIN_STATE_H
+
+#include "ts/ts.h"
+
+struct spin_process {
+  const char *type; /* the first `length` bytes */
+  int length;
+  uint32_t pid;
+};
+
+/* From Cairn's name, such as "P[2]" or "P[2]:x". False: it names no process, as a claim's. */
+bool spin_process_of(const char *name, struct spin_process *);
+/* True if variable `i` is the location of a process that lives in the state. */
+bool spin_is_alive(const struct ts_shape *, uint32_t i, const uint8_t *state);
+/* Prints "  7:\tproc  1 (P:1) file:3". */
+void spin_print_mover(uint64_t step, const struct spin_process *, struct ts_place);
+/* The number of the channel of this name in the state; 0: there is none. */
+uint32_t spin_channel_number(const struct ts_shape *, const char *name, const uint8_t *state);
+/* A channel's name without its process. */
+const char *spin_channel_name(const char *name);
+
+struct spin_values { /* which to print */
+  bool globals, locals;
+  const char *process;   /* only its locals; NULL: of all */
+  const uint8_t *before; /* only what differs from this state; NULL: all */
+};
+
+void spin_print_values(const struct ts_shape *, const uint8_t *state, struct spin_values);
+/* The globals and the processes at the end of a run. */
+void spin_print_final(const struct ts_shape *, const uint8_t *state, uint64_t step,
+                      bool locals);
+
+#endif

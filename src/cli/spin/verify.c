@@ -1,0 +1,295 @@
+/* verify.c - pan and spin -run: from the settings to searches of the driver.
+ *
+ * As in pan, one claim runs, and cycles are errors only with -a or -l. Cairn searches for
+ * cycles through the accept labels of processes separately, so these get a second search if the
+ * first finds no error.
+ */
+#include "cli/spin/spin.h"
+
+#include "driver/driver.h"
+#include "driver/load/loader.h"
+#include "options/errors.h"
+
+#include "base/clock.h"
+#include "base/machine.h"
+#include "ir/embedded.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+struct verification {
+  struct spin *s;
+  struct spin_search search;
+  /* Of the model. */
+  bool has_claims, has_trace, has_accept_labels, claim_has_cycles, writes_trails;
+};
+
+/* ---- what to search for ----------------------------------------------------------------- */
+
+static const struct claim *named_claim(const struct ir_model *model, const char *name) {
+  for (uint32_t i = 0; i < model->claims.n; i++) {
+    const struct claim *claim = &model->claims.at[i];
+    if (!claim_is_label(claim) && (strcmp(claim->name, name) == 0 ||
+                                   (claim->alias != NULL && strcmp(claim->alias, name) == 0)))
+      return claim;
+  }
+  return NULL;
+}
+
+static bool choose_claim(struct verification *v, const struct loaded *l) {
+  const struct spin *s = v->s;
+  const struct claim *claim = spin_default_claim(s, l);
+  const char *name = s->set[SPIN_CLAIM];
+  uint32_t n = l->model->n_unchecked;
+  for (uint32_t i = 0; i < l->model->claims.n; i++) {
+    v->has_accept_labels |= l->model->claims.at[i].kind == CLAIM_ACCEPTANCE;
+    n += !claim_is_label(&l->model->claims.at[i]);
+  }
+  v->has_claims = n > 0;
+  if (spin_has(s, SPIN_NO_CLAIM) || spin_has(s, SPIN_NP))
+    return true;
+  for (uint32_t i = 0; i < l->model->n_unchecked; i++)
+    printf("warning: Cairn cannot check %s\n", l->model->unchecked[i]);
+  if (name != NULL && named_claim(l->model, name) != NULL)
+    claim = named_claim(l->model, name);
+  else if (name != NULL && n > 1)
+    return !fail_with(SPIN_FAILED,
+                      "cannot find claim '%.200s': cairn spin -a lists the formulas", name);
+  else if (name != NULL)
+    printf("warning: %s claim defined, -N ignored\n", n == 1 ? "only one" : "no");
+  if (claim != NULL) {
+    v->search.claim = arena_printf(s->arena, "%s", claim->name);
+    v->claim_has_cycles = claim->has_cycles;
+  }
+  return true;
+}
+
+static bool read_model(struct verification *v) {
+  struct spin *s = v->s;
+  struct loaded l;
+  const bool fine = spin_parse(s, &l, false) && choose_claim(v, &l);
+  if (fine) {
+    const struct ir_embedded *c = l.model->embedded;
+    v->has_trace = l.model->trace != NULL;
+    v->writes_trails = c != NULL && (c->uses & IR_PUTRAIL);
+    for (; c == NULL && s->c_macros.n > 0; s->c_macros.n--) {
+      fputs("warning: ", stderr);
+      fail_print_clean(stderr, strchr(s->c_macros.at[s->c_macros.n - 1], '=') + 1);
+      fputs(" has no effect: macros for the model go before -run\n", stderr);
+    }
+  }
+  loaded_close(&l);
+  return fine;
+}
+
+/* Why pan would refuse these flags, or NULL. */
+static const char *contradiction(const struct spin *s, const struct spin_search *search) {
+  const bool cycles = search->acceptance || search->progress;
+  if (spin_has(s, SPIN_PROGRESS) && !spin_has(s, SPIN_NP))
+    return "-l is not available: compile pan.c with -DNP";
+  if (cycles && (spin_has(s, SPIN_SAFETY) || spin_has(s, SPIN_BFS)))
+    return "-a and -l are not available with -DSAFETY or -DBFS: leave out one of them";
+  if (spin_has(s, SPIN_FAIR) && !cycles)
+    return "-f requires the use of -a or -l";
+  if (spin_has(s, SPIN_HASHES) &&
+      (!spin_has(s, SPIN_STORE) || strcmp(s->set[SPIN_STORE], "bitstate") != 0))
+    return "-k is not available: compile pan.c with -DBITSTATE";
+  return NULL;
+}
+
+/* spin -run adds -a by itself where there may be a cycle. */
+static bool choose_cycles(struct verification *v) {
+  const struct spin *s = v->s;
+  const bool is_implied = !spin_has(s, SPIN_PAN) && !spin_has(s, SPIN_SAFETY) &&
+                          !spin_has(s, SPIN_BFS) && !spin_has(s, SPIN_NO_CLAIM) &&
+                          (v->search.claim != NULL || v->has_accept_labels);
+  v->search.progress = spin_has(s, SPIN_PROGRESS);
+  v->search.acceptance = !spin_has(s, SPIN_NP) && (spin_has(s, SPIN_ACCEPTANCE) || is_implied);
+  const char *why = contradiction(s, &v->search);
+  if (why != NULL)
+    return !fail_with(SPIN_FAILED, "%s", why);
+  if (spin_has(s, SPIN_NP) && spin_has(s, SPIN_ACCEPTANCE))
+    puts("warning: -a is disabled by -DNP, ignored");
+  if (spin_has(s, SPIN_NP) && !v->search.progress)
+    puts("warning: non-progress claim requires -l flag to fully verify");
+  if (v->claim_has_cycles && !v->search.acceptance)
+    puts("warning: never claim + accept labels requires -a flag to fully verify");
+  return true;
+}
+
+/* ---- the options of a search ------------------------------------------------------------ */
+
+/* --claim none would also switch off a trace. */
+static void add_property(struct verification *v, struct spin_words *words, bool of_labels) {
+  struct spin *s = v->s;
+  const bool is_np = spin_has(s, SPIN_NP), has_claim = v->search.claim != NULL && !of_labels;
+  if (has_claim)
+    spin_add(s, words, "--claim=%s", v->search.claim);
+  else if (of_labels || (v->has_claims && !v->has_trace && spin_has(s, SPIN_NO_CLAIM)))
+    spin_add(s, words, "--claim=none");
+  else if (spin_has(s, SPIN_NO_CLAIM) && !is_np)
+    spin_add(s, words, "--property=safety");
+  if (of_labels || is_np)
+    spin_add(s, words, of_labels ? "--property=acceptance" : "--property=progress");
+  if (spin_has(s, SPIN_FAIR) && (of_labels || is_np || v->claim_has_cycles))
+    spin_add(s, words, "--fairness=weak");
+  if (spin_has(s, SPIN_NO_XR_XS) || spin_has(s, SPIN_NO_REDUCE))
+    spin_add(s, words, "--no-xr-xs");
+  if (has_claim || of_labels || is_np)
+    return;
+  if (spin_has(s, SPIN_NO_ENDS))
+    spin_add(s, words, "--no-deadlock");
+  else if (spin_has(s, SPIN_EMPTY_ENDS))
+    spin_add(s, words, "--end-queues=empty");
+}
+
+static void add_limits(struct spin *s, struct spin_words *words) {
+  const unsigned long long errors = spin_number(s, SPIN_ERRORS, 1);
+  const unsigned long long megabytes = spin_number(s, SPIN_MEGABYTES, 0);
+  if (spin_has(s, SPIN_ALL_TRAILS))
+    spin_add(s, words, "--all-trails");
+  if (errors == 0)
+    spin_add(s, words, "--keep-going");
+  else if (errors > 1 || spin_has(s, SPIN_ALL_TRAILS))
+    spin_add(s, words, "--max-errors=%llu", errors);
+  if (megabytes > 0 && megabytes < machine_free_memory("") >> 20)
+    spin_add(s, words, "--memory=%lluM", megabytes);
+  if (spin_number(s, SPIN_MINUTES, 0) > 0)
+    spin_add(s, words, "--time=%.0f", 60.0 * (double)spin_number(s, SPIN_MINUTES, 0));
+  if (spin_has(s, SPIN_CORES))
+    spin_add(s, words, "--threads=%s", s->set[SPIN_CORES]);
+  if (spin_has(s, SPIN_SEED))
+    spin_add(s, words, "--seed=%s", s->set[SPIN_SEED]);
+}
+
+/* Numbered trails come from one depth-first search, so that they are the runs that pan finds.
+ */
+static void add_order(struct verification *v, struct spin_words *words) {
+  struct spin *s = v->s;
+  const bool numbers = spin_has(s, SPIN_ALL_TRAILS) || v->writes_trails;
+  const bool cycles = v->search.acceptance || v->search.progress;
+  if (!numbers)
+    spin_add(s, words, "--plan=auto");
+  if (!numbers && spin_has(s, SPIN_NO_REDUCE))
+    spin_add(s, words, "--reduce=none");
+  if ((spin_has(s, SPIN_BFS) || spin_has(s, SPIN_SHORTEST)) && !cycles)
+    spin_add(s, words, "--order=bfs");
+  else if (numbers && spin_number(s, SPIN_CORES, 1) == 1)
+    spin_add(s, words, "--order=dfs");
+}
+
+/* pan's table has 2^27 bits and 3 hash functions unless -w and -k say otherwise. */
+static void add_store(struct spin *s, struct spin_words *words) {
+  const uint64_t bits = spin_number(s, SPIN_TABLE_BITS, 27);
+  if (strcmp(s->set[SPIN_STORE], "bitstate") != 0)
+    spin_add(s, words, "--store=%s", s->set[SPIN_STORE]);
+  else
+    spin_add(s, words, "--store=bitstate:%llu,%llu",
+             (unsigned long long)spin_number(s, SPIN_HASHES, 3),
+             1ull << (bits < 3    ? 0
+                      : bits > 53 ? 50
+                                  : bits - 3));
+}
+
+/* ---- searching -------------------------------------------------------------------------- */
+
+static void say_written(const char *path) {
+  fputs("pan: wrote ", stdout);
+  fail_print_clean(stdout, path);
+  fputc('\n', stdout);
+}
+
+/* NULL after a message. */
+static struct driver *search_with(struct verification *v, bool of_labels, FILE *messages,
+                                  struct options **options) {
+  struct spin *s = v->s;
+  struct spin_words words = spin_command(s, "check");
+  add_property(v, &words, of_labels);
+  add_limits(s, &words);
+  add_order(v, &words);
+  if (spin_has(s, SPIN_STORE))
+    add_store(s, &words);
+  *options = spin_options(s, words, NULL);
+  if (*options == NULL)
+    return NULL;
+  (*options)->messages = messages;
+  const struct driver_request request = {
+      .options = *options,
+      .host.terminal = isatty(STDERR_FILENO) ? stderr : NULL,
+      .manner = {.skips_cycles = !v->search.acceptance && !v->search.progress,
+                 .trail_stem = spin_base_name(s),
+                 .trail_suffix = spin_has(s, SPIN_SUFFIX) ? s->set[SPIN_SUFFIX] : "trail",
+                 .trail_written = say_written}};
+  struct driver *d = driver_run(&request);
+  (*options)->messages = stderr;
+  if (d == NULL)
+    fail_with(SPIN_FAILED, "out of memory");
+  return d;
+}
+
+/* A storage flag that Cairn cannot combine with the others gives way to the default store,
+ * which is exact. */
+static struct driver *search(struct verification *v, bool of_labels) {
+  struct spin *s = v->s;
+  struct options *o = NULL;
+  char *said = NULL;
+  size_t size = 0;
+  FILE *held = spin_has(s, SPIN_STORE) ? open_memstream(&said, &size) : NULL;
+  struct driver *d = search_with(v, of_labels, held != NULL ? held : stderr, &o);
+  if (held == NULL)
+    return d;
+  const bool is_refused = d != NULL && driver_result(d)->outcome->verdict == OUTCOME_REJECTED;
+  if (fclose(held) == 0 && !is_refused)
+    fputs(said, stderr);
+  free(said);
+  if (!is_refused)
+    return d;
+  const char *why = driver_result(d)->outcome->reason;
+  why = arena_printf(s->arena, "%s", why == NULL ? "" : why);
+  driver_close(d);
+  s->set[SPIN_STORE] = NULL;
+  d = search_with(v, of_labels, stderr, &o);
+  if (d != NULL && driver_result(d)->outcome->verdict != OUTCOME_REJECTED)
+    fprintf(stderr, "note: the default store took the place of the storage flag: %s\n", why);
+  return d;
+}
+
+static bool is_clean(const struct driver *d) {
+  const struct outcome *outcome = d == NULL ? NULL : driver_result(d)->outcome;
+  return outcome != NULL && outcome->result != NULL && outcome->reason == NULL &&
+         outcome->result->error.kind == SEARCH_NO_ERROR &&
+         outcome->result->limit == SEARCH_NO_LIMIT;
+}
+
+/* pan ends with 0 whatever it has found. Without -e it writes a trail at the last error that -c
+ * allows. */
+static int report(const struct verification *v, struct driver *d) {
+  const struct outcome *outcome = driver_result(d)->outcome;
+  const uint64_t errors = spin_number(v->s, SPIN_ERRORS, 1);
+  if (outcome->result == NULL || outcome->verdict == OUTCOME_REJECTED)
+    return SPIN_FAILED;
+  spin_print_error(outcome);
+  if (!spin_has(v->s, SPIN_ALL_TRAILS) && errors > 0 &&
+      outcome->result->figures.errors >= errors)
+    driver_write_trail(d);
+  spin_print_summary(v->s, &v->search, outcome);
+  return 0;
+}
+
+int spin_verify(struct spin *s) {
+  struct verification v = {.s = s};
+  if (spin_has(s, SPIN_PROGRESS) && !spin_has(s, SPIN_PAN))
+    s->set[SPIN_NP] = "";
+  if (!read_model(&v) || !choose_cycles(&v))
+    return SPIN_FAILED;
+  clock_watch_signals();
+  struct driver *d = search(&v, false);
+  if (is_clean(d) && v.search.acceptance && v.has_accept_labels) {
+    driver_close(d);
+    d = search(&v, true);
+  }
+  const int status = d == NULL ? SPIN_FAILED : report(&v, d);
+  driver_close(d);
+  return status;
+}

@@ -1,0 +1,60 @@
+/* words.c - command lines of Cairn's own, made from Spin's. */
+#include "cli/spin/spin.h"
+
+#include "options/errors.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+void spin_add(struct spin *s, struct spin_words *words, const char *format, ...) {
+  va_list list;
+  va_start(list, format);
+  /* NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): it was begun one line above */
+  const size_t size = (size_t)vsnprintf(NULL, 0, format, list) + 1;
+  va_end(list);
+  char *word = arena_alloc(s->arena, size);
+  va_start(list, format);
+  vsnprintf(word, size, format, list);
+  va_end(list);
+  *ARENA_PUSH(s->arena, words) = word;
+}
+
+/* A trail knows whether its search had --spin. */
+struct spin_words spin_command(struct spin *s, const char *command) {
+  struct spin_words words = {0};
+  spin_add(s, &words, "cairn");
+  spin_add(s, &words, "%s", command);
+  if (strcmp(command, "trail") != 0)
+    spin_add(s, &words, "--spin");
+  for (uint32_t i = 0; i < s->reading.n; i++)
+    spin_add(s, &words, "%s", s->reading.at[i]);
+  for (uint32_t i = 0; i < s->c_macros.n; i++)
+    spin_add(s, &words, "%s", s->c_macros.at[i]);
+  return words;
+}
+
+struct options *spin_options(struct spin *s, struct spin_words words, const char *trail) {
+  struct options *o = ARENA_NEW(s->arena, struct options);
+  const char *const operand[] = {"--", s->model, trail};
+  const uint32_t n = words.n + (trail == NULL ? 2 : 3);
+  char **argv = ARENA_ARRAY(s->arena, n + 1, char *);
+  for (uint32_t i = 0; i < n; i++)
+    argv[i] = arena_printf(s->arena, "%s", i < words.n ? words.at[i] : operand[i - words.n]);
+  if (!options_parse(o, (int)n, argv, ARENA_ARRAY(s->arena, n, struct option_given))) {
+    fail_with(SPIN_FAILED, "%s", o->problem);
+    return NULL;
+  }
+  o->is_for_spin = true;
+  o->file = s->files.at;
+  o->n_files = s->files.n;
+  return o;
+}
+
+uint64_t spin_number(const struct spin *s, enum spin_setting setting, uint64_t otherwise) {
+  return spin_has(s, setting) ? strtoull(s->set[setting], NULL, 10) : otherwise;
+}
+
+const char *spin_base_name(const struct spin *s) {
+  const char *slash = strrchr(s->model, '/');
+  return slash == NULL ? s->model : slash + 1;
+}

@@ -1,0 +1,98 @@
+/* numbered.c - the files of --all-trails and of putrail(). See numbered.h.
+ *
+ * Each search of a task begins with the same number, so one that starts again replaces the
+ * files of its predecessor.
+ */
+#include "driver/numbered.h"
+
+#include "driver/output/outputs.h"
+#include "driver/output/target.h"
+#include "options/errors.h"
+
+#include "report/number.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <string.h>
+
+static void name_file(const struct numbered *n, long number, char path[static PATH_MAX]) {
+  const struct driver_manner *manner = &n->plan->manner;
+  char infix[32] = "";
+  if (manner->trail_stem != NULL) {
+    if (number > 0)
+      snprintf(infix, sizeof infix, "%ld", number);
+    snprintf(path, PATH_MAX, "%s%s.%s", manner->trail_stem, infix, manner->trail_suffix);
+    return;
+  }
+  if (n->task > 0)
+    snprintf(infix, sizeof infix, ".property-%u", n->task + 1);
+  rerun_numbered(n->rerun, infix, number, path, PATH_MAX);
+}
+
+/* False, with the reason in `why`. */
+static bool save(const struct numbered *n, const char *path, const struct search_error *error,
+                 char why[static TARGET_SENTENCE]) {
+  const struct plan *plan = n->plan;
+  const bool force = plan->manner.trail_stem != NULL || plan->o->value[OPTION_FORCE].given;
+  if (error->trail.initial == TS_NONE) {
+    snprintf(why, TARGET_SENTENCE, "the search could not rebuild the run");
+    return false;
+  }
+  if (target_refused(&(struct target){OPTIONS, path, &outfile_trail, force},
+                     plan->loaded->arena, why))
+    return false;
+  struct trailfile trail = outputs_trail(plan, n->loaded, n->rerun, n->outcome);
+  trail.fairness = n->fairness;
+  trail.error = *error;
+  if (outputs_save_trail(path, &trail))
+    return true;
+  snprintf(why, TARGET_SENTENCE, "%.400s: %s", path, strerror(errno));
+  return false;
+}
+
+void numbered_write(void *context, long number, const struct search_error *error) {
+  struct numbered *n = context;
+  char path[PATH_MAX], why[TARGET_SENTENCE];
+  name_file(n, number, path);
+  if (!save(n, path, error, why)) {
+    if (n->lost++ > 0)
+      return;
+    fputs("warning: a trail is not written: ", n->plan->o->messages);
+    fail_print_clean(n->plan->o->messages, why);
+    fputc('\n', n->plan->o->messages);
+    return;
+  }
+  n->least = n->written == 0 || number < n->least ? number : n->least;
+  n->most = n->written == 0 || number > n->most ? number : n->most;
+  n->written++;
+  if (n->plan->manner.trail_written != NULL)
+    n->plan->manner.trail_written(path);
+}
+
+void numbered_attach(struct numbered *n, struct search_options *search) {
+  const struct option_value *v = n->plan->o->value;
+  n->fairness = n->plan->search.fairness;
+  if (n->is_wanted || v[OPTION_ALL_TRAILS].given || v[OPTION_TRAIL].given ||
+      n->plan->manner.trail_stem != NULL)
+    search->trails =
+        (struct search_trail_options){numbered_write, n, v[OPTION_ALL_TRAILS].given};
+}
+
+static void print_name(const struct numbered *n, const char *before, long number) {
+  char path[PATH_MAX];
+  name_file(n, number, path);
+  fputs(before, n->plan->o->messages);
+  fail_print_clean(n->plan->o->messages, path);
+}
+
+void numbered_report(const struct numbered *n) {
+  const struct options *o = n->plan->o;
+  if (n->lost > 1)
+    fprintf(o->messages, "warning: %s trails were not written\n", number_grouped(n->lost).at);
+  if (n->written == 0 || n->plan->manner.trail_stem != NULL || o->value[OPTION_QUIET].given)
+    return;
+  print_name(n, "note: wrote ", n->least);
+  if (n->most > n->least)
+    print_name(n, " to ", n->most);
+  fputc('\n', o->messages);
+}

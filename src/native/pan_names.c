@@ -1,0 +1,80 @@
+/* pan_names.c - putrail(), Nr_Trails and uerror(). See pan_names.h.
+ *
+ * They are not static, so that linked files can use them. Other internals of pan have names
+ * such as `depth` that a model may define itself, so they are recognised only once the compiler
+ * has missed them.
+ */
+#include "native/pan_names.h"
+
+#include "base/guard.h"
+#include "ir/embedded.h"
+#include "ir/ir.h"
+
+#include <stdio.h>
+#include <string.h>
+
+void pan_names_define(unsigned uses, struct text *t) {
+  if (uses & IR_PUTRAIL)
+    text_puts(t, "long Nr_Trails;\n");
+  text_printf(t,
+              "static struct { long *next; unsigned n; long number[%u]; char error[%u]; }\n"
+              "  cairn_pan = {%s};\n",
+              TS_MOST_REQUESTS, PAN_NAMES_TEXT, uses & IR_PUTRAIL ? "&Nr_Trails" : "0");
+  if (uses & IR_PUTRAIL)
+    text_printf(t,
+                "void putrail(void) {\n"
+                "  if (cairn_pan.n < %u) cairn_pan.number[cairn_pan.n] = Nr_Trails;\n"
+                "  cairn_pan.n++;\n  Nr_Trails++;\n}\n",
+                TS_MOST_REQUESTS);
+  if (uses & IR_UERROR)
+    text_puts(t, "void uerror(char *text) {\n"
+                 "  snprintf(cairn_pan.error, sizeof cairn_pan.error, \"%s\",\n"
+                 "           text != 0 && *text != 0 ? text : \"uerror() was called\");\n"
+                 "  abort();\n}\n"
+                 "void Uerror(char *text) { uerror(text); }\n");
+}
+
+void pan_names_take_error(struct pan_names *pan, char *sentence) {
+  snprintf(sentence, PAN_NAMES_TEXT, "%.*s", (int)PAN_NAMES_TEXT - 1,
+           pan->error[0] != '\0' ? pan->error : guard_sentence[GUARD_ABORT]);
+  pan->error[0] = '\0';
+  for (char *c = sentence; *c != '\0'; c++)
+    if ((unsigned char)*c < ' ' || *c == 127)
+      *c = ' ';
+}
+
+/* In quotes, or as the last word. */
+static bool is_named(const char *complaint, const char *name) {
+  for (const char *at = complaint; (at = strstr(at, name)) != NULL; at++) {
+    const char after = at[strlen(name)];
+    if (at > complaint && (at[-1] == '\'' ? after == '\'' : at[-1] == ' ' && after == '\0'))
+      return true;
+  }
+  return false;
+}
+
+const char *pan_names_explain(struct arena *arena, const char *complaint) {
+  static const char *const internal[] = {
+      "depth",     "trpt",        "maxdepth",  "mreached",  "nstates",  "nlinks",
+      "truncs",    "errors",      "vsize",     "wrapup",    "pan_exit", "q_len",
+      "q_full",    "q_zero",      "qptr",      "pptr",      "qsend",    "qrecv",
+      "addproc",   "delproc",     "this",      "_this",     "emalloc",  "spin_malloc",
+      "spin_free", "spin_assert", "readtrail", "TrailFile", "procname", "src_all",
+      "boq",       "verbose",     "upto",      "c_globals", "c_locals"};
+  if (strstr(complaint, "undeclared") == NULL && strstr(complaint, "undefined") == NULL &&
+      strstr(complaint, "implicit") == NULL)
+    return complaint;
+  for (size_t i = 0; i < sizeof internal / sizeof *internal; i++)
+    if (is_named(complaint, internal[i]))
+      return arena_printf(arena,
+                          "'%s' is an internal of Spin's verifier pan; of those, Cairn "
+                          "provides only putrail, Nr_Trails, uerror and Uerror",
+                          internal[i]);
+  if (strstr(complaint, "undefined symbol") == NULL)
+    return complaint;
+  return arena_printf(
+      arena,
+      "%s; name the file or library that defines it with --link (cairn spin and "
+      "pan: -link)",
+      complaint);
+}
