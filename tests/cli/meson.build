@@ -13,3 +13,4 @@ if xml.found()
 else
   warning('the tests of Petri nets are left out: there is no libxml2')
 endif
+test('spin-scripts', python, args: [files('../promela/scripts.py'), '--cairn', cairn], suite: 'cli', timeout: 300)

@@ -101,6 +101,11 @@ CASES = {
     "--property": (["--property", "progress"], [], MODEL),
     "--no-deadlock": (["--no-deadlock"], [], STUCK),
     "--keep-going": (["--keep-going"], [], WRONG),
+    "--max-errors": (["--max-errors", "2"], [], WRONG),
+    "--all-trails": (["--all-trails"], [], WRONG),
+    "--claim-file": (["--claim-file", "missing"], [], MODEL),
+    "--link": (["--link", "-lm"], [], MODEL),
+    "--no-xr-xs": (["--no-xr-xs"], [], "chan q = [2] of { bit }; active [2] proctype P() { xs q; accept: q!1 }"),
     "--memory": (["--memory", "64M"], [], MODEL),
     "--time": (["--time", "0.01"], ["--max-states", "300000"], MANY),
     "--checkpoint": (["--checkpoint", "file,0.01"], ["--max-states", "80000"], MANY),
@@ -126,7 +131,7 @@ CASES = {
     "--token-bits": (["--token-bits", "16"], [], MODEL),
 }
 UNSEEN = {"--seed": "no figure of an exact store shows its hash function", "--self-check": "says something of wrong facts only",
-          "--force": "tests/cli/files.py"}
+          "--force": "tests/cli/files.py", "--include": "only finds files: effects.tsv"}
 ENGINES = {"explore": ["--property", "safety"]}
 ENGINES.update({name: ["--property", "acceptance", "--cycles", name] for name in ("ndfs", "scc", "owcty")})
 TIMES = re.compile(r"(?m)^rate .*\n|^.*(time|memory|events) .*$|, [0-9.,]+ m?s\b")

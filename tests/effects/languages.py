@@ -92,10 +92,13 @@ CASES = [
     (["--compiler", "cc"], [], OTHERS_THAN_C), (["--warn", "truncation"], SAFETY, MODELS), (["--warn", "no-spin"], [], MODELS),
     (["--warn", "spin"], [], {"dve": DVE, "pnml": NET, "c": C}), (["--fairness", "weak"], RUNS, MODELS), (["--cycles", "scc"], RUNS, MODELS),
     (["--check", "merge"], SAFETY, MODELS), (["--check", "dead"], SAFETY, MODELS), (["--check", "independence"], SAFETY, MODELS),
+    (["--no-xr-xs"], [], {**MODELS, "pml": "chan q = [2] of { bit }; active [2] proctype P() { xs q; q!1 }\n"}),
+    (["--claim-file", "missing"], [], MODELS), (["--link", "-lm"], [], MODELS),
+    (["--include", "."], [], {"dve": DVE, "pnml": NET, "c": C}),
     (["--queries", "OneSafe"], [], MODELS), (["--token-bits", "16"], LESS, MODELS), (SWEEP, SAFETY + LESS, MODELS),
     (["--order", "best:x"], SAFETY + LESS, MODELS),
 ]
-SEARCHES = """--plan --plan-after --junit --order --action-order --store --forget --max-visits --allow-lossy --move-after --runs --threads --mpi --keep-going --memory --time --checkpoint --resume
+SEARCHES = """--plan --plan-after --junit --order --action-order --store --forget --max-visits --allow-lossy --move-after --runs --threads --mpi --max-errors --all-trails --keep-going --memory --time --checkpoint --resume
 --max-states --max-depth --trail --json --force --no-parents --seed --quiet --stats --diagnostics --color --help --progress --self-check""".split()
 OTHERS = [(command, words) for command in ("sim", "graph", "info")
           for words in (["--define", "MOST=3"], ["--send-full", "lose"], ["--end-queues", "empty"], ["--spin"], ["--token-bits", "16"],

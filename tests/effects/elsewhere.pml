@@ -1,0 +1,2 @@
+/* Needs -I tests/faults/inputs. */
+#include "three-errors.pml"
