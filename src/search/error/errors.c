@@ -25,7 +25,9 @@ static void note(struct worker *w, const struct finding *found) {
                                      .index = found->index,
                                      .in_last_event = found->in_last_event,
                                      .trail.initial = TS_NONE};
-  if (w->is_cut || !worker_count_error(w))
+  if (w->is_cut)
+    return;
+  if (!worker_count_error(w))
     return;
   search_tell_error(s, &noted, &found->at);
   if (error->kind != SEARCH_NO_ERROR) {
