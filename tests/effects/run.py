@@ -134,7 +134,7 @@ def without_a_row(cairn, rows):
 def ask(cairn, run):
     model, options = run
     try:
-        return figures.ask(cairn, [*shlex.split(options), os.path.join(ROOT, model)])
+        return figures.ask(cairn, [*shlex.split(options.replace("{root}", shlex.quote(ROOT))), os.path.join(ROOT, model)])
     except subprocess.TimeoutExpired as e:
         return subprocess.CompletedProcess(e.cmd, -1), None
 

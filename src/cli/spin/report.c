@@ -137,7 +137,7 @@ static void print_figures(const struct outcome *outcome) {
          (unsigned long long)f->errors);
   printf("%9llu states, stored\n%9llu states, matched\n%9llu transitions (= stored+matched)\n",
          (unsigned long long)f->stored, (unsigned long long)f->matched,
-         (unsigned long long)(f->stored + f->matched));
+         (unsigned long long)f->stored + f->matched);
   if (!(outcome->result->store->has & STORE_EXACT))
     printf("\nlossy store: states may have been missed (%.3g wrong matches are expected)\n",
            f->expected_wrong_matches);
