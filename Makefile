@@ -231,7 +231,7 @@ install: build/build.ninja
 uninstall:
 	@rm -f $(foreach file,$(INSTALLED),"$(DESTDIR)$(abspath $(PREFIX))/$(file)")
 	@rm -rf "$(DESTDIR)$(abspath $(PREFIX))/share/doc/cairn"
-	@rmdir "$(DESTDIR)$(abspath $(PREFIX))/lib/cairn/bin" "$(DESTDIR)$(abspath $(PREFIX))/lib/cairn" 2>/dev/null || true
+	@rmdir '$(DESTDIR)$(abspath $(PREFIX))/lib/cairn/bin' '$(DESTDIR)$(abspath $(PREFIX))/lib/cairn' 2>/dev/null || true
 
 deb: build/build.ninja
 	@scripts/deb
