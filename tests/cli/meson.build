@@ -1,5 +1,5 @@
 # The command line, end to end, by theme.
-foreach name : ['acceptance', 'automaton', 'bench', 'claims', 'commands', 'embedded', 'environment', 'figures', 'files', 'foreign', 'lassos', 'limits', 'methods', 'migration', 'newcomer', 'options', 'output', 'plan', 'preserved', 'properties', 'resume', 'several', 'texts', 'threads', 'trails', 'verdicts', 'why', 'widths']
+foreach name : ['acceptance', 'automaton', 'bench', 'claims', 'commands', 'embedded', 'environment', 'figures', 'files', 'foreign', 'lassos', 'limits', 'methods', 'migration', 'newcomer', 'options', 'output', 'plan', 'preserved', 'properties', 'resume', 'several', 'spin', 'texts', 'threads', 'trails', 'verdicts', 'why', 'widths']
   test('cli-' + name, python, args: [files(name + '.py'), '--cairn', cairn, '--source', meson.project_source_root()],
     suite: 'cli', timeout: 300, priority: 10)
 endforeach

@@ -127,6 +127,7 @@ static void print_properties(const struct spin *s, const struct spin_search *sea
                                                     : "+ (fairness disabled)");
   printf("\tinvalid end states\t%s\n", has_claim ? "- (disabled by never claim)"
                                        : spin_has(s, SPIN_NO_ENDS) ? "- (disabled by -E flag)"
+                                       : search->skips_ends        ? "- (disabled by -a flag)"
                                                                    : "+");
 }
 
@@ -148,7 +149,9 @@ static void print_figures(const struct outcome *outcome) {
 void spin_print_summary(const struct spin *s, const struct spin_search *search,
                         const struct outcome *outcome) {
   const struct search_result *r = outcome->result;
-  const bool is_cut = is_incomplete(outcome);
+  const bool is_cut = is_incomplete(outcome) || search->unfinished != NULL;
+  if (search->unfinished != NULL)
+    printf("pan: %s\n", search->unfinished);
   printf("\n(Cairn %s, with the command line of Spin Version 6.5.2)\n", outcome->version);
   if (is_cut)
     puts("Warning: Search not completed");

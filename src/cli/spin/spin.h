@@ -151,6 +151,8 @@ int spin_verify(struct spin *);
 struct spin_search { /* what was looked for */
   const char *claim; /* or NULL */
   bool acceptance, progress;
+  bool skips_ends;        /* because of -a */
+  const char *unfinished; /* why a part was left out, or NULL */
 };
 
 /* The line "pan:1: …", if there is an error. */

@@ -2,7 +2,7 @@
  *
  * As in pan, one claim runs, and cycles are errors only with -a or -l. Cairn searches for
  * cycles through the accept labels of processes separately, so these get a second search if the
- * first finds no error.
+ * first finds no error. The claim does not restrict that search, whereas it does in pan.
  */
 #include "cli/spin/spin.h"
 
@@ -23,6 +23,8 @@ struct verification {
   struct spin_search search;
   /* Of the model. */
   bool has_claims, has_trace, has_accept_labels, claim_has_cycles, writes_trails;
+  bool any_accepts;     /* some process or claim has accept labels in pan */
+  bool claim_restricts; /* it may exclude runs */
 };
 
 /* ---- what to search for ----------------------------------------------------------------- */
@@ -43,8 +45,11 @@ static bool choose_claim(struct verification *v, const struct loaded *l) {
   const char *name = s->set[SPIN_CLAIM];
   uint32_t n = l->model->n_unchecked;
   for (uint32_t i = 0; i < l->model->claims.n; i++) {
-    v->has_accept_labels |= l->model->claims.at[i].kind == CLAIM_ACCEPTANCE;
-    n += !claim_is_label(&l->model->claims.at[i]);
+    const struct claim *c = &l->model->claims.at[i];
+    v->has_accept_labels |= c->kind == CLAIM_ACCEPTANCE;
+    v->any_accepts |= c->kind == CLAIM_ACCEPTANCE || c->kind == CLAIM_FORMULA ||
+                      (c->kind == CLAIM_NEVER && c->has_cycles);
+    n += !claim_is_label(c);
   }
   v->has_claims = n > 0;
   if (spin_has(s, SPIN_NO_CLAIM) || spin_has(s, SPIN_NP))
@@ -61,6 +66,7 @@ static bool choose_claim(struct verification *v, const struct loaded *l) {
   if (claim != NULL) {
     v->search.claim = arena_printf(s->arena, "%s", claim->name);
     v->claim_has_cycles = claim->has_cycles;
+    v->claim_restricts = !claim_follows_all(claim);
   }
   return true;
 }
@@ -106,6 +112,7 @@ static bool choose_cycles(struct verification *v) {
                           (v->search.claim != NULL || v->has_accept_labels);
   v->search.progress = spin_has(s, SPIN_PROGRESS);
   v->search.acceptance = !spin_has(s, SPIN_NP) && (spin_has(s, SPIN_ACCEPTANCE) || is_implied);
+  v->search.skips_ends = v->search.acceptance && v->any_accepts;
   const char *why = contradiction(s, &v->search);
   if (why != NULL)
     return !fail_with(SPIN_FAILED, "%s", why);
@@ -138,7 +145,7 @@ static void add_property(struct verification *v, struct spin_words *words, bool 
     spin_add(s, words, "--no-xr-xs");
   if (has_claim || of_labels || is_np)
     return;
-  if (spin_has(s, SPIN_NO_ENDS))
+  if (spin_has(s, SPIN_NO_ENDS) || v->search.skips_ends)
     spin_add(s, words, "--no-deadlock");
   else if (spin_has(s, SPIN_EMPTY_ENDS))
     spin_add(s, words, "--end-queues=empty");
@@ -262,6 +269,25 @@ static bool is_clean(const struct driver *d) {
          outcome->result->limit == SEARCH_NO_LIMIT;
 }
 
+/* The first search met no error, so one that is not a cycle lies outside the claim's scope. It
+ * has stopped the search for cycles, and the first search is repeated for the report. */
+static struct driver *search_labels(struct verification *v) {
+  struct driver *d = search(v, true);
+  const struct search_result *r = d == NULL ? NULL : driver_result(d)->outcome->result;
+  if (r == NULL || r->error.kind == SEARCH_NO_ERROR || !v->claim_restricts)
+    return d;
+  if (r->error.kind == SEARCH_ACCEPTANCE || r->figures.errors > 1 ||
+      spin_has(v->s, SPIN_ALL_TRAILS)) {
+    puts("warning: accept labels of processes were checked without the claim, which may "
+         "exclude this run");
+    return d;
+  }
+  driver_close(d);
+  v->search.unfinished = "an error outside the scope of the claim stopped the check of accept "
+                         "labels; -DNOCLAIM shows it";
+  return search(v, false);
+}
+
 /* pan ends with 0 whatever it has found. Without -e it writes a trail at the last error that -c
  * allows. */
 static int report(const struct verification *v, struct driver *d) {
@@ -287,7 +313,7 @@ int spin_verify(struct spin *s) {
   struct driver *d = search(&v, false);
   if (is_clean(d) && v.search.acceptance && v.has_accept_labels) {
     driver_close(d);
-    d = search(&v, true);
+    d = search_labels(&v);
   }
   const int status = d == NULL ? SPIN_FAILED : report(&v, d);
   driver_close(d);

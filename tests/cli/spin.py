@@ -1,0 +1,42 @@
+#!/usr/bin/env python3
+"""The command line, end to end: cairn spin, and what cairn check and trail offer to Spin's users.
+
+    spin.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
+
+The verdicts are those of Spin 6.5.2. ../promela/scripts.py compares with Spin itself.
+"""
+
+import sys
+
+from harness import main
+
+CUT = "Warning: Search not completed"
+FLIPS = "byte x; active proctype P() { do :: x = 1 - x od }\n"
+FAILS = 'byte x; init { if :: x = 1 :: x = 2 :: x = 3 fi; printf("case %d\\n", x); assert(x == 0) }\n'
+
+
+def verify(t, text, *flags):
+    return t.run("spin", "-run", *flags, t.file("m.pml", text)).stdout
+
+
+def check_accept_labels_beside_a_claim(t):
+    said = verify(t, "byte x; init { x = 1; x = 2; assert(0); accept: skip }\nltl p { <> (x == 1) }\n")
+    assert "errors: 0" in said and CUT in said and "-DNOCLAIM" in said and t.files() == ["m.pml"], said
+    loops = "byte x; init { x = 1; accept: do :: x = 1 od }\n"
+    said = verify(t, loops + "never { do :: x == 0 od }\n")
+    assert "acceptance cycle" in said and "without the claim" in said, said
+    said = verify(t, loops + "never { do :: true od }\n")
+    assert "acceptance cycle" in said and "without the claim" not in said, said
+
+
+def check_cycle_search_leaves_out_end_states(t):
+    stuck = "byte x; init { x == 1; %s }\n"
+    for text in [stuck % "accept: skip", stuck % "skip" + "ltl p { [] (x < 5) }\n"]:
+        said = verify(t, text, "-noclaim", "-a")
+        assert "errors: 0" in said and "disabled by -a" in said, said
+        assert "pan:1: invalid end state" in verify(t, text, "-noclaim")
+    assert "pan:1: invalid end state" in verify(t, stuck % "skip", "-a")
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))
