@@ -6,6 +6,8 @@
 The verdicts are those of Spin 6.5.2. ../promela/scripts.py compares with Spin itself.
 """
 
+import shutil
+import subprocess
 import sys
 
 from harness import main
@@ -17,6 +19,11 @@ FAILS = 'byte x; init { if :: x = 1 :: x = 2 :: x = 3 fi; printf("case %d\\n", x
 
 def verify(t, text, *flags):
     return t.run("spin", "-run", *flags, t.file("m.pml", text)).stdout
+
+
+def pan(t, *flags):
+    subprocess.run(["cc", *flags, "-o", "pan", "pan.c"], cwd=t.folder, check=True)
+    return subprocess.run(["./pan"], cwd=t.folder, env=t.environment, capture_output=True, text=True, check=True).stdout
 
 
 def check_accept_labels_beside_a_claim(t):
@@ -36,6 +43,13 @@ def check_cycle_search_leaves_out_end_states(t):
         assert "errors: 0" in said and "disabled by -a" in said, said
         assert "pan:1: invalid end state" in verify(t, text, "-noclaim")
     assert "pan:1: invalid end state" in verify(t, stuck % "skip", "-a")
+
+
+def check_macros_of_cc_reach_embedded_c(t):
+    if shutil.which("cc"):
+        t.run("spin", "-a", t.file("m.pml", "c_decl {\n\\#if defined(SAFETY) && _K == 2\n\\#define V 1\n\\#else\n"
+                                            "\\#define V 0\n\\#endif\n}\ninit { assert(c_expr { V == 0 }) }\n"))
+        assert "errors: 1" in pan(t, "-DSAFETY", "-D_K=2")
 
 
 if __name__ == "__main__":

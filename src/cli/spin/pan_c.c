@@ -73,12 +73,13 @@ static void put_literal(FILE *out, const char *text, size_t length) {
   fputc('"', out);
 }
 
-static void put_macro(FILE *out, const char *name, int length) {
-  fprintf(out, "#ifdef %.*s\n  \"-D%.*s=\" cairn_value_of(%.*s),\n#endif\n", length, name,
-          length, name, length, name);
+static void put_macro(FILE *out, const char *before, const char *name, int length) {
+  fprintf(out, "#ifdef %.*s\n  %s\"-D%.*s=\" cairn_value_of(%.*s),\n#endif\n", length, name,
+          before, length, name, length, name);
 }
 
-/* Embedded C may test macros of the command line that compiles pan.c, in lines "\#if…". */
+/* Embedded C may test macros of the command line that compiles pan.c, in lines "\#if…". These
+ * may be pan's own, such as SAFETY. Names that begin with "__" are the compiler's. */
 static void put_tested_macros(FILE *out, const char *text) {
   for (const char *at = text; (at = strstr(at, "\\#")) != NULL;) {
     at += 2 + strspn(at + 2, " \t");
@@ -88,8 +89,8 @@ static void put_tested_macros(FILE *out, const char *text) {
       int n = 0;
       while (isalnum((unsigned char)at[n]) || at[n] == '_')
         n++;
-      if (isalpha((unsigned char)*at) && (n != 7 || strncmp(at, "defined", 7) != 0))
-        put_macro(out, at, n);
+      if (isalpha((unsigned char)at[*at == '_']) && (n != 7 || strncmp(at, "defined", 7) != 0))
+        put_macro(out, "\"-link\", ", at, n);
       at += n > 0 ? n : 1;
     }
   }
@@ -118,7 +119,7 @@ static void put_program(FILE *out, const struct spin *s, const struct loaded *l)
     program[0] = '\0';
   fputs(head, out);
   for (uint32_t i = 0; spin_macro(i) != NULL; i++)
-    put_macro(out, spin_macro(i), (int)strlen(spin_macro(i)));
+    put_macro(out, "", spin_macro(i), (int)strlen(spin_macro(i)));
   for (const struct source *f = *arena_sources(l->arena); f != NULL; f = f->earlier)
     if (l->model->embedded != NULL)
       put_tested_macros(out, f->text);
