@@ -45,6 +45,17 @@ def check_cycle_search_leaves_out_end_states(t):
     assert "pan:1: invalid end state" in verify(t, stuck % "skip", "-a")
 
 
+def check_several_cores(t):
+    assert "errors: 1" in verify(t, FAILS, "-DNCORE=2")
+    assert "errors: 0" in verify(t, FLIPS, "-DNCORE=2")
+    assert "errors: 2" in verify(t, FAILS, "-DNCORE=2", "-c2")
+    assert "errors: 3" in verify(t, FAILS, "-DNCORE=2", "-e") and "m.pml3.trail" in t.files()
+
+
+def check_full_bit_table_is_told(t):
+    assert "hash factor: 4 (best if > 100.)" in verify(t, FLIPS, "-bitstate", "-k1", "-w3")
+
+
 def check_macros_of_cc_reach_embedded_c(t):
     if shutil.which("cc"):
         t.run("spin", "-a", t.file("m.pml", "c_decl {\n\\#if defined(SAFETY) && _K == 2\n\\#define V 1\n\\#else\n"

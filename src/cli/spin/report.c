@@ -131,7 +131,7 @@ static void print_properties(const struct spin *s, const struct spin_search *sea
                                                                    : "+");
 }
 
-static void print_figures(const struct outcome *outcome) {
+static void print_figures(const struct spin *s, const struct outcome *outcome) {
   const struct search_figures *f = &outcome->result->figures;
   printf("\nState-vector %u byte, depth reached %llu, errors: %llu\n",
          outcome->shape->max_bytes, (unsigned long long)f->depth,
@@ -142,6 +142,9 @@ static void print_figures(const struct outcome *outcome) {
   if (!(outcome->result->store->has & STORE_EXACT))
     printf("\nlossy store: states may have been missed (%.3g wrong matches are expected)\n",
            f->expected_wrong_matches);
+  if (spin_has(s, SPIN_STORE) && strcmp(s->set[SPIN_STORE], "bitstate") == 0 && f->stored > 0)
+    printf("hash factor: %g (best if > 100.)\n",
+           8.0 * (double)spin_table_bytes(s) / (double)f->stored);
   printf("\nStats on memory usage (in Megabytes):\n%9.3f\ttotal actual memory usage\n\n",
          (double)outcome->peak_resident / (1 << 20));
 }
@@ -161,7 +164,7 @@ void spin_print_summary(const struct spin *s, const struct spin_search *search,
                                : strcmp(r->store->name, "compact") == 0 ? "Hash-Compact"
                                                                         : "Bit statespace");
   print_properties(s, search);
-  print_figures(outcome);
+  print_figures(s, outcome);
   if (!is_cut && r->reached != NULL && !spin_has(s, SPIN_NO_UNREACHED))
     print_unreached(outcome);
   printf("\npan: elapsed time %.3g seconds\n", outcome->totals.seconds);

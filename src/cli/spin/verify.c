@@ -182,21 +182,18 @@ static void add_order(struct verification *v, struct spin_words *words) {
     spin_add(s, words, "--reduce=none");
   if ((spin_has(s, SPIN_BFS) || spin_has(s, SPIN_SHORTEST)) && !cycles)
     spin_add(s, words, "--order=bfs");
-  else if (numbers && spin_number(s, SPIN_CORES, 1) == 1)
+  else if (numbers)
     spin_add(s, words, "--order=dfs");
 }
 
-/* pan's table has 2^27 bits and 3 hash functions unless -w and -k say otherwise. */
+/* pan has 3 hash functions unless -k says otherwise. */
 static void add_store(struct spin *s, struct spin_words *words) {
-  const uint64_t bits = spin_number(s, SPIN_TABLE_BITS, 27);
   if (strcmp(s->set[SPIN_STORE], "bitstate") != 0)
     spin_add(s, words, "--store=%s", s->set[SPIN_STORE]);
   else
     spin_add(s, words, "--store=bitstate:%llu,%llu",
              (unsigned long long)spin_number(s, SPIN_HASHES, 3),
-             1ull << (bits < 3    ? 0
-                      : bits > 53 ? 50
-                                  : bits - 3));
+             (unsigned long long)spin_table_bytes(s));
 }
 
 /* ---- searching -------------------------------------------------------------------------- */
@@ -309,6 +306,8 @@ int spin_verify(struct spin *s) {
     s->set[SPIN_NP] = "";
   if (!read_model(&v) || !choose_cycles(&v))
     return SPIN_FAILED;
+  if (spin_has(s, SPIN_ALL_TRAILS) || spin_number(s, SPIN_ERRORS, 1) > 1 || v.writes_trails)
+    s->set[SPIN_CORES] = NULL; /* errors and trails are numbered by one thread */
   clock_watch_signals();
   struct driver *d = search(&v, false);
   if (is_clean(d) && v.search.acceptance && v.has_accept_labels) {
