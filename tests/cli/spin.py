@@ -63,5 +63,44 @@ def check_macros_of_cc_reach_embedded_c(t):
         assert "errors: 1" in pan(t, "-DSAFETY", "-D_K=2")
 
 
+def check_pan_keeps_odd_names_and_texts(t):
+    if shutil.which("cc"):
+        (t.folder / "i").mkdir()
+        t.file("i/n.h", "#define N 1\n")
+        name = t.file('a "b??-é.pml', '#include "n.h"\ninit { printf("??/ */ é\\n"); assert(N == 2) }\n')
+        t.run("spin", "-E-Ii", "-a", name)
+        shutil.rmtree(t.folder / "i")
+        assert "errors: 1" in pan(t, "-std=c99") and name + ".trail" in t.files()
+
+
+def check_claims_from_files(t):
+    t.file("m.pml", FLIPS)
+    t.file("n", "\nnever { do :: x == 1 -> break :: else od }\n")
+    assert "end state in claim reached" in t.run("spin", "-N", "n", "-run", "m.pml").stdout
+    assert "spin: n:2, Error" in t.run("spin", "-t", "m.pml").stdout
+    assert "acceptance cycle" in t.run("spin", "-F", t.file("f", "<>[](x < 2)\n"), "-run", "m.pml").stdout
+    t.run("spin", "-M", "-t", "m.pml")
+    assert "m.pml.svg" in t.files()
+
+
+def check_uerror(t):
+    assert "pan:1: boom" in verify(t, 'init { c_code { uerror("boom"); } }\n')
+
+
+def check_trails(t):
+    t.run("check", t.file("m.pml", FAILS), status=1)
+    assert t.run("trail", "m.pml", "--quiet").stdout in ["case 1\n", "case 2\n", "case 3\n"]
+    t.file("m.pml.trail", "-4:-4:-4\n1:0:0\n")
+    assert "verify the model again" in t.error("spin", "-t", "m.pml", status=1, says="written by Spin").stderr
+
+
+def check_hints(t):
+    t.file("m.pml", FLIPS + "ltl p { [] (x < 2) }\n")
+    for words, says in [("-a", "--property acceptance"), ("-f", "--fairness weak"), ("-N p", "--claim NAME"),
+                        ("-run", "cairn spin"), ("-m1000", "--max-depth"), ("--ltl p", "--claim p")]:
+        t.error("check", "m.pml", *words.split(), says=says)
+    assert "--store collapse" in t.run("check", "m.pml", "-DCOLLAPSE").stderr
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

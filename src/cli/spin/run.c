@@ -214,8 +214,9 @@ static bool show_trail(const struct shown *shown) {
   if (fine && r.step < r.most && !error->in_last_event && error->kind == SEARCH_CLAIM) {
     const struct ts_property *p = &r.ts->shape->property[error->index];
     const bool is_formula = p->kind == TS_PROPERTY_FORMULA;
-    print_failure(&r, p->place, is_formula ? p->text : "end state in claim reached",
-                  is_formula);
+    const struct claim *claim = r.ts->shape->product_of;
+    print_failure(&r, claim != NULL && p->place.line == 0 ? claim->place : p->place,
+                  is_formula ? p->text : "end state in claim reached", is_formula);
   }
   if (fine)
     print_end(&r);
