@@ -113,6 +113,8 @@ nets: all
 	@tests/pnml/counts.py --cairn build/cairn --most 2000000 --stores full,tree,comback,comback:numbers+cache=100+shorten
 	@tests/pnml/formulas.py --cairn build/cairn --most 2000000
 	@tests/pnml/random_nets.py --cairn build/cairn --count 2000
+	@tests/pnml/special_nets.py --cairn build/cairn --count 5000
+	@tests/pnml/questions.py --cairn build/cairn --most 500000
 
 soundness: all
 	@build/tests/soundness/reductions -n 1000000

@@ -15,7 +15,6 @@
 
 #define SEAMS      6u
 #define MOST       16u /* values of a seam */
-#define MOST_RULES 64u
 #define MOST_WORDS 24u
 
 struct seam {
@@ -41,8 +40,8 @@ struct table {
   struct arena *arena;
   struct value value[SEAMS][MOST];
   uint32_t n[SEAMS];
-  uint64_t reasons[SEAMS][MOST][SEAMS][MOST]; /* bit per rule: alone is broken somewhere */
-  uint64_t spared[SEAMS][MOST][SEAMS][MOST];  /* the same: is not broken somewhere */
+  rules_set reasons[SEAMS][MOST][SEAMS][MOST]; /* bit per rule: alone is broken somewhere */
+  rules_set spared[SEAMS][MOST][SEAMS][MOST];  /* the same: is not broken somewhere */
   bool allowed[SEAMS][MOST][SEAMS][MOST];
   uint64_t n_all, n_allowed, n_unexplained;
 };
@@ -100,19 +99,19 @@ static void for_all(struct table *t, void (*each)(struct table *, const uint32_t
   }
 }
 
-static uint64_t judge_choice(struct table *t, const uint32_t *choice) {
+static rules_set judge_choice(struct table *t, const uint32_t *choice) {
   const char *words = "";
   struct methods_judged judged;
   for (uint32_t s = 0; s < SEAMS; s++)
     words = arena_printf(t->arena, "%s %s", words, t->value[s][choice[s]].words);
   judge_words(t->arena, words, &judged);
   return judged.why == NULL     ? 0
-         : judged.about == NULL ? UINT64_MAX
+         : judged.about == NULL ? ~(rules_set)0
                                 : rules_all_broken(judged.about);
 }
 
 static void try_choice(struct table *t, const uint32_t *choice) {
-  uint64_t broken = judge_choice(t, choice);
+  rules_set broken = judge_choice(t, choice);
   t->n_all++;
   t->n_allowed += broken == 0;
   for (uint32_t a = 0; a < SEAMS; a++)
@@ -154,7 +153,7 @@ static bool all_go_together(const struct table *t, uint32_t a, uint32_t b) {
 }
 
 /* "no (9, 13)" */
-static void print_cell(FILE *out, bool allowed, uint64_t reasons) {
+static void print_cell(FILE *out, bool allowed, rules_set reasons) {
   fputs(allowed ? " yes" : " no", out);
   const char *before = " (";
   for (uint32_t i = 0; !allowed && rules[i].name != NULL; i++)

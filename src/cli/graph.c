@@ -414,9 +414,9 @@ int command_graph(const struct options *o) {
   e.depth = e.has_depth ? o->value[OPTION_DEPTH].number : GRAPH_NEAR;
   e.around = o->value[OPTION_AROUND].number;
   clock_watch_signals();
-  bool fine = loaded_start(&e.loaded, o) && loaded_parse(&e.loaded, NULL, 0);
+  bool fine = loaded_start(&e.loaded, o);
   e.loaded.places = IR_MAX_LIVE;
-  fine = fine && loaded_compile(&e.loaded, o, false);
+  fine = fine && loaded_parse(&e.loaded, NULL, 0) && loaded_compile(&e.loaded, o, false);
   if (fine) {
     fine = open_parts(&e) && find_states(&e) && choose_states(&e) && mark_run(&e) &&
            write_file(&e);

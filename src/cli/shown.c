@@ -31,6 +31,7 @@ static bool print_steps(struct showing *s) {
   steps.full = s->o->value[OPTION_FULL].given;
   steps.n_events = trail->n_events;
   steps.n_cycle = trail->n_cycle;
+  steps.grows = s->run->error->kind == SEARCH_UNBOUNDED;
   outcome_print_verdict(&s->outcome, stdout, steps.color);
   fputc('\n', stdout);
   search_replay(s->run->ts, trail, budget, steps_replay, &steps);

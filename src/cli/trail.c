@@ -7,6 +7,7 @@
 #include "cli/command.h"
 #include "cli/expand.h"
 #include "cli/shown.h"
+#include "driver/flaws.h"
 #include "driver/load/loader.h"
 #include "driver/load/old_trail.h"
 
@@ -131,6 +132,7 @@ static bool load_model(struct show *s) {
   l->how.unrevised = s->file.merging == TS_MERGE_LEGACY;
   l->how.asked = s->file.invariant;
   l->how.n_asked = s->file.n_invariants;
+  l->places = s->file.places;
   const bool has_claims = l->how.n_formulas + l->how.n_claims > 0;
   const uint32_t n_read = has_claims ? s->file.n_invariants : 0;
   if (!loaded_parse(l, s->file.invariant, n_read))
@@ -223,6 +225,8 @@ static bool working_out_fails(struct show *s, uint32_t index) {
 /* The error that the file names is there. */
 static bool error_holds(struct show *s) {
   const struct search_error *error = &s->file.error;
+  if (error->kind >= SEARCH_UNBOUNDED)
+    return s->product == NULL && flaws_confirm(&s->loaded, error, s->state);
   if (error->in_last_event)
     return s->edge.kind != TS_FINE && s->edge.fault == error->index &&
            search_fault_error(s->ts->shape, &s->edge) == error->kind;
@@ -240,10 +244,7 @@ static bool error_holds(struct show *s) {
     return property_fails(s, error->kind, error->index);
   case SEARCH_MODEL_ERROR:
     return working_out_fails(s, error->index);
-  case SEARCH_ACCEPTANCE:
-  case SEARCH_NONPROGRESS:
-  case SEARCH_EXCLUSIVE:
-  case SEARCH_NO_ERROR:
+  default:
     break;
   }
   return false;

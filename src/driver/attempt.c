@@ -31,7 +31,10 @@ static void set_options(struct attempt *a) {
                                   .is_of_product = a->system.product != NULL};
     visitor_attach(&a->visitor, search);
   }
+  if (net != NULL && a->system.product == NULL && methods_need_components(a->plan->o))
+    a->outcome.components = flaws_attach(&a->flaws, a->variant->loaded, search);
   if (answers) {
+    net_queries_use(&a->plan->queries, net);
     search->keep_going = true;
     search->deadlock_is_error = search->parents = false;
   }
@@ -213,7 +216,7 @@ void attempt_judge(struct attempt *a) {
   system_unwrap(&a->system);
   if (a->result.verdict == SEARCH_VERIFIED && outcome->reason == NULL)
     outcome->reason = plan_omission(plan);
-  queries_answer(&plan->queries, l, outcome);
+  queries_answer(&plan->queries, l, outcome, !a->flaws.has_found);
   if (plan->queries.n == 0)
     outcome_judge(outcome);
   else /* once all searches have been made */

@@ -3,6 +3,7 @@
 #define CAIRN_DRIVER_ATTEMPT_H
 
 #include "driver/cluster.h"
+#include "driver/flaws.h"
 #include "driver/load/variants.h"
 #include "driver/output/rerun.h"
 #include "driver/plan.h"
@@ -32,6 +33,7 @@ struct attempt {
   /* What the search and the outcome point to. */
   struct net_survey net;
   struct visitor visitor;
+  struct flaws flaws;
   struct outcome_marking marking;
   uint32_t n_merged, n_cleared;
 };

@@ -1,6 +1,7 @@
 /* driver.c - one verification: load, plan, search, report. Read run() first. */
 #include "driver/driver.h"
 
+#include "driver/flaws.h"
 #include "driver/follow.h"
 #include "driver/load/headers.h"
 #include "driver/output/outputs.h"
@@ -110,7 +111,8 @@ static bool load(struct driver *d) {
     why = fine && !follows(d) ? outputs_refusal(l, d->checkpoint.write) : NULL;
     if (why != NULL)
       return job_refuse(&d->job, why);
-    fine = fine && loaded_compile(l, d->plan.o, options_warn_truncation(d->plan.o));
+    fine = fine && flaws_accept_net(l) &&
+           loaded_compile(l, d->plan.o, options_warn_truncation(d->plan.o));
   }
   if (!fine)
     return load_failed(d);

@@ -1,8 +1,9 @@
 /* job.c - makes one search for a task, and keeps what it found. See job.h.
  *
  * A search starts again if its model has to be compiled in another way: with more process
- * slots, with a pilot's observations, or without statement merging. So does one that has found
- * a cycle while it ignored fairness, and an automatically parallel one that ran out of memory.
+ * slots or wider counters, with a pilot's observations, or without statement merging. So does
+ * one that has found a cycle while it ignored fairness, and an automatically parallel one that
+ * ran out of memory.
  */
 #include "driver/job.h"
 
@@ -10,6 +11,7 @@
 #include "driver/output/outputs.h"
 #include "driver/replay.h"
 #include "driver/threads.h"
+#include "driver/widen.h"
 
 #include "base/clock.h"
 
@@ -376,7 +378,7 @@ static bool starts_again(struct job *job, struct attempt *a, bool counts) {
   else if (counts && judge_merging(l, &a->search, &a->result))
     job->is_unmerged = true;
   else if (counts)
-    return false;
+    return widen_counters(job, a);
   else if (a->result.limit == SEARCH_PLACES && native_more_places(l->model) > job->places)
     job->places = native_more_places(l->model);
   if (loaded_is_compiled(l) &&
@@ -458,7 +460,7 @@ uint64_t job_search(struct job *job, const struct job_request *asked) {
       retire_first(job);
     bool fine = set_limits(job, request, a);
     *running = a;
-    const bool counts = fine && attempt_search(a, request->is_tentative);
+    const bool counts = fine && widen_search(job, a, request->is_tentative);
     fine &= a->failure.status == 0;
     if (fine && a->result.limit == SEARCH_UNREADABLE)
       fine = job_refuse(job, sink_why(job->checkpoint->sink));

@@ -1,5 +1,5 @@
 driver_lib = static_library('driver', files(
-  'attempt.c', 'checkpoint.c', 'checkpoint_set.c', 'cluster.c', 'driver.c', 'follow.c',
+  'attempt.c', 'checkpoint.c', 'checkpoint_set.c', 'cluster.c', 'driver.c', 'flaws.c', 'follow.c', 'widen.c',
   'job.c', 'job_file.c', 'judge.c', 'pauses.c', 'plan.c',
   'queries.c', 'replay.c', 'resume.c', 'runner.c', 'single_claim.c', 'stages.c', 'summary.c', 'swarm.c',
   'system.c', 'threads.c', 'visitor.c',

@@ -73,7 +73,9 @@ static const char *nothing_to_ask(const struct plan *p, uint32_t n_claims) {
 
 static const struct engine *engine_of(const struct plan *p, const struct claim *claim) {
   const char *name = p->o->value[OPTION_CYCLES].text;
-  if (claim == NULL || !claim->has_cycles)
+  if (claim == NULL)
+    return methods_need_components(p->o) ? &engine_terminal : NULL;
+  if (!claim->has_cycles)
     return NULL;
   const bool by_levels = p->o->value[OPTION_ORDER].given
                              ? (p->search.order.kind->traits & FRONTIER_NUMBERED) != 0
@@ -146,7 +148,8 @@ uint32_t plan_demands(const struct plan *p, const struct plan_task *task) {
 void plan_begin(struct plan *p, const struct plan_task *task, uint32_t partitions) {
   const struct claim *claim = claim_of(p, task);
   unsigned *asked = &p->methods.judged.asked;
-  *asked &= ~(unsigned)(RULES_COUNTS | RULES_MERGED | RULES_FORWARD);
+  *asked &= ~(unsigned)(RULES_COUNTS | RULES_MERGED | RULES_FORWARD | RULES_COMPONENTS);
+  *asked |= claim == NULL && methods_need_components(p->o) ? RULES_COMPONENTS : 0u;
   *asked |= p->loaded->reductions & IR_MERGE ? RULES_MERGED : 0u;
   *asked |= claim != NULL && !claim->stutters ? RULES_COUNTS : 0u;
   const bool backward = claim == NULL && ts_code(p->loaded->ts)->predecessors != NULL;
@@ -179,10 +182,10 @@ static const char *sentence_of(struct plan *p, uint32_t rule) {
 
 /* All tasks are judged before the first one is searched. */
 static const char *refusal(struct plan *p) {
-  uint64_t any = 0, all = UINT64_MAX;
+  rules_set any = 0, all = ~(rules_set)0;
   for (uint32_t i = 0; i < p->n_tasks; i++) {
     choose_methods(p, &p->task[i]);
-    const uint64_t broken = rules_all_broken(&p->methods.judged);
+    const rules_set broken = rules_all_broken(&p->methods.judged);
     any |= broken;
     all &= broken;
   }

@@ -78,21 +78,27 @@ static bool is_accepted(const struct outcome *outcome) {
          outcome->result->internal_error == NULL;
 }
 
-void queries_answer(struct net_queries *q, const struct loaded *l, struct outcome *outcome) {
+void queries_answer(struct net_queries *q, const struct loaded *l, struct outcome *outcome,
+                    bool is_live) {
   const struct search_result *r = outcome->result;
   const struct claim *claim = outcome->shape->product_of;
   if (q->n == 0)
     return;
   const bool complete = r->limit == SEARCH_NO_LIMIT && r->guarantee == SEARCH_EXACT &&
                         r->error.kind == SEARCH_NO_ERROR && outcome->reason == NULL;
+  const struct outcome_marking most =
+      outcome->marking != NULL ? *outcome->marking : (struct outcome_marking){0};
+  const uint64_t figure[NET_FIGURES] = {r->figures.stored, r->figures.events,
+                                        most.most_in_place, most.most};
   if (claim == NULL && complete)
-    net_queries_end(q);
+    net_queries_end(q, figure, is_live);
   else if (claim != NULL && (complete || is_accepted(outcome)))
     net_queries_found(q, claim->name, !complete);
   struct outcome_answer *answer = ARENA_ARRAY(l->arena, q->n, struct outcome_answer);
   for (uint32_t i = 0; i < q->n; i++) {
     const struct net_query *query = &q->query[i];
     answer[i].id = query->id;
+    answer[i].is_figure = query->kind == NET_FIGURE;
     answer[i].answer = answer_text(l, query);
     if (answer[i].answer == NULL)
       answer[i].why = query->why != NULL ? query->why : "not all markings were visited";

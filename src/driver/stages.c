@@ -34,7 +34,7 @@ bool stages_apply(const struct options *o, const struct loaded *l) {
                                          OPTION_CLAIM};
   if (o->value[OPTION_PLAN].given)
     return o->value[OPTION_PLAN].number == OPTIONS_PLAN_AUTO;
-  if (gives_any(o, manual, sizeof manual / sizeof *manual))
+  if (gives_any(o, manual, sizeof manual / sizeof *manual) || methods_need_components(o))
     return false;
   return strcmp(l->language->name, "promela") == 0 ||
          ((loaded_is_compiled(l) || loaded_net(l) != NULL) &&
@@ -74,6 +74,8 @@ static struct plan_obstacle find_obstacle(const struct plan *p, const struct cla
     return obstacle(steps, "_last", m->last_use);
   if (m != NULL && m->synchronous)
     return obstacle(steps, "'system sync'", nowhere);
+  if (loaded_net(p->loaded) != NULL && loaded_net(p->loaded)->net->has_priorities)
+    return obstacle(steps, "priorities", nowhere);
   if (m == NULL && p->loaded->ts->shape->control == NULL)
     return obstacle(steps, loaded_net(p->loaded) != NULL ? "the size of the net" : "C code",
                     nowhere);
@@ -124,7 +126,8 @@ struct stages_reductions stages_reductions(struct plan *p, const struct plan_tas
 bool stages_may_probe(const struct plan *p) {
   static const enum option prevents[] = {OPTION_ORDER,      OPTION_CYCLES,  OPTION_REDUCE,
                                          OPTION_KEEP_GOING, OPTION_QUERIES, OPTION_NO_PARENTS};
-  return p->is_automatic && !gives_any(p->o, prevents, sizeof prevents / sizeof *prevents);
+  return p->is_automatic && !methods_need_components(p->o) &&
+         !gives_any(p->o, prevents, sizeof prevents / sizeof *prevents);
 }
 
 /* A sequential search for cycles is depth-first already, so its probes never take the usual

@@ -157,7 +157,7 @@ void summary_make(struct summary *s, struct job *job) {
     outcome->plan = &s->plan;
   }
   if (plan->queries.n > 0) {
-    queries_answer(&plan->queries, plan->loaded, outcome);
+    queries_answer(&plan->queries, plan->loaded, outcome, !s->shown->flaws.has_found);
     outcome_judge(outcome);
   } else if (s->n_answers > 1 || plan->task[0].claim != TS_NONE) {
     outcome->claim = s->answer;

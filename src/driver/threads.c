@@ -33,7 +33,7 @@ static uint32_t count_automatic(const struct budget *budget) {
 static bool allows_swarm(const struct plan *p) {
   struct rules_case judged = p->methods.judged;
   judged.asked &= ~(unsigned)RULES_SWARM;
-  const uint64_t before = rules_all_broken(&judged);
+  const rules_set before = rules_all_broken(&judged);
   judged.asked |= RULES_SWARM;
   return (rules_all_broken(&judged) & ~before) == 0;
 }
@@ -58,9 +58,9 @@ void threads_choose(struct plan *p) {
  */
 static bool breaks_more(struct plan *p, const struct plan_task *task, bool counts_idle) {
   plan_begin(p, task, 0);
-  const uint64_t before = rules_all_broken(&p->methods.judged);
+  const rules_set before = rules_all_broken(&p->methods.judged);
   plan_begin(p, task, 2);
-  const uint64_t more = rules_all_broken(&p->methods.judged) & ~before;
+  const rules_set more = rules_all_broken(&p->methods.judged) & ~before;
   for (uint32_t i = 0; rules[i].name != NULL; i++)
     if ((more >> i & 1) && (counts_idle || !rules[i].is_idle))
       return true;

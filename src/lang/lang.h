@@ -40,6 +40,7 @@ struct language_options {
   bool lists;        /* and will often list the states before one, not only count them */
   const struct cairn_model *functions; /* of models in C: there already; NULL: see the text */
   uint32_t token_bits; /* nets: of places without a proven bound; 0: the least */
+  uint32_t widened;    /* nets: the bits that Cairn has chosen instead, or 0 */
   bool unrevised; /* read by revision 0 of the language's rules, for a trail or a checkpoint
                    * that was written under it; see ir_model.is_revised */
 };
@@ -49,6 +50,9 @@ struct language_question {
   const struct source *source;
   bool is_measure;
 };
+
+/* Among the conditions for a net, this text stands for itself, and makes it a workflow net. */
+#define LANGUAGE_PROPER "proper completion"
 
 /* Which of the options a language has a use for; others are refused, or a warning says that
  * they have no effect (driver/load/loader.c). */

@@ -46,6 +46,18 @@ static const struct net_layout *without_bounds(const struct net *net,
   return copy;
 }
 
+/* Fewer than w tokens before a transition are fewer than w plus its change after it. */
+static void turn_inhibitors(const struct net *net, struct net_arcs *turned) {
+  turned->at = ARENA_ARRAY(net->arena, net_count_arcs(net, &net->below), struct net_arc);
+  for (uint32_t t = 0; t < net->n_transitions; t++)
+    for (uint32_t k = net->below.start[t]; k < net->below.start[t + 1]; k++) {
+      const uint32_t place = net->below.at[k].place;
+      const int64_t weight = (int64_t)net->below.at[k].weight +
+                             net_weight(&net->out, t, place) - net_weight(&net->in, t, place);
+      turned->at[k] = (struct net_arc){place, weight < 0 ? 0 : (uint32_t)weight};
+    }
+}
+
 const struct net_backward *net_backward_make(const struct net *net,
                                              const struct net_layout *layout,
                                              uint32_t component_words, const uint32_t *fault,
@@ -54,6 +66,7 @@ const struct net_backward *net_backward_make(const struct net *net,
   b->turned = *net;
   b->turned.in = net->out;
   b->turned.out = net->in;
+  turn_inhibitors(net, &b->turned.below);
   b->fire = fire_make(&b->turned, without_bounds(net, layout), component_words, fault);
   const uint32_t n = b->fire->n_actions;
   uint32_t *action = ARENA_ARRAY(net->arena, n + (size_t)1, uint32_t);

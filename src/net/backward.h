@@ -6,7 +6,8 @@
 
 struct net_backward;
 
-/* In the net's arena. The arguments are those of fire_make(), which made `forward`. */
+/* In the net's arena. The arguments are those of fire_make(), which made `forward`. The net has
+ * neither resets nor priorities. */
 const struct net_backward *net_backward_make(const struct net *, const struct net_layout *,
                                              uint32_t component_words, const uint32_t *fault,
                                              const struct fire *forward);

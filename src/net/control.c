@@ -5,7 +5,8 @@
  * those who put some there do not mind each other, nor the takers: where both are enabled, they
  * are in any order. A place that may overflow is written by who puts tokens there, for the
  * order then decides who fails. A transition has a guard for each place of its input, which can
- * be made true only by putting tokens there. See ts/control.h.
+ * be made true only by putting tokens there. An inhibitor arc reads its place, and its guard
+ * can be made true only by taking tokens; a reset writes. See ts/control.h.
  */
 #include "net/control.h"
 
@@ -22,14 +23,8 @@ struct making {
   struct ts_guard *guard;
   struct ts_term *term;
   uint32_t *first_touch, *first_guard, n_touches, n_guards;
+  uint32_t own; /* the first touch of the transition at hand */
 };
-
-static uint32_t weight_at(const struct net_arcs *arcs, uint32_t transition, uint32_t place) {
-  for (uint32_t i = arcs->start[transition]; i < arcs->start[transition + 1]; i++)
-    if (arcs->at[i].place == place)
-      return arcs->at[i].weight;
-  return 0;
-}
 
 /* How a transition touches a place, given how many it takes from it and puts there. */
 static unsigned ways_of(const struct making *m, uint32_t place, uint32_t takes, uint32_t puts) {
@@ -61,22 +56,47 @@ static void add_guard(struct making *m, uint32_t place, uint32_t weight) {
   m->guard_touch[i] = (struct ts_touch){.item = place, .ways = TS_WRITE | TS_LEAVE};
 }
 
+static void add_ways(struct making *m, uint32_t place, unsigned ways, unsigned guard) {
+  uint32_t i = m->own;
+  while (i < m->n_touches && m->touch[i].item != place)
+    i++;
+  m->n_touches += i == m->n_touches;
+  m->touch[i].item = place;
+  m->touch[i].ways |= (uint16_t)ways;
+  m->touch[i].guard |= (uint16_t)guard;
+}
+
+static void add_special_arcs(struct making *m, uint32_t t) {
+  const struct net_arcs *below = &m->net->below, *reset = &m->net->reset;
+  for (uint32_t i = below->start[t]; i < below->start[t + 1]; i++) {
+    add_ways(m, below->at[i].place, TS_READ, TS_READ);
+    add_guard(m, below->at[i].place, below->at[i].weight);
+    m->term[3 * (size_t)m->n_guards - 1].kind = TS_TERM_LT;
+    m->guard_touch[m->n_guards - 1].ways = TS_WRITE | TS_RECEIVE;
+  }
+  for (uint32_t i = reset->start[t]; i < reset->start[t + 1]; i++)
+    add_ways(m, reset->at[i].place, TS_READ | TS_WRITE, 0);
+}
+
 static void add_transition(struct making *m, uint32_t t) {
+  m->own = m->n_touches;
   const struct net_arcs *in = &m->net->in, *out = &m->net->out;
   for (uint32_t i = in->start[t]; i < in->start[t + 1]; i++) {
     uint32_t place = in->at[i].place;
-    add_touch(m, place, in->at[i].weight, weight_at(out, t, place));
+    add_touch(m, place, in->at[i].weight, net_weight(out, t, place));
     add_guard(m, place, in->at[i].weight);
   }
   for (uint32_t i = out->start[t]; i < out->start[t + 1]; i++)
-    if (weight_at(in, t, out->at[i].place) == 0)
+    if (net_weight(in, t, out->at[i].place) == 0)
       add_touch(m, out->at[i].place, 0, out->at[i].weight);
+  add_special_arcs(m, t);
 }
 
 static void open_rooms(struct making *m, uint32_t n) {
   struct arena *arena = m->net->arena;
-  size_t in = m->net->in.start[m->net->n_transitions], out;
-  out = m->net->out.start[m->net->n_transitions];
+  const struct net *net = m->net;
+  const size_t in = (size_t)net_count_arcs(net, &net->in) + net_count_arcs(net, &net->below);
+  const size_t out = (size_t)net_count_arcs(net, &net->out) + net_count_arcs(net, &net->reset);
   m->touch = ARENA_ARRAY(arena, in + out + 1, struct ts_touch);
   m->guard_touch = ARENA_ARRAY(arena, in + 1, struct ts_touch);
   m->guard = ARENA_ARRAY(arena, in + 1, struct ts_guard);
@@ -122,7 +142,7 @@ const struct ts_control *net_control(const struct net *net, const struct net_lay
                                      const struct fire *fire, bool has_properties) {
   struct making m = {.net = net, .layout = layout, .fire = fire};
   struct ts_control *c;
-  if (fire->n_actions == 0 || fire->n_actions > TRANSITIONS_MOST)
+  if (fire->n_actions == 0 || fire->n_actions > TRANSITIONS_MOST || net->has_priorities)
     return NULL;
   c = ARENA_NEW(net->arena, struct ts_control);
   open_rooms(&m, fire->n_actions);

@@ -6,7 +6,8 @@
 #include "net/layout.h"
 #include "ts/control.h"
 
-/* The facts of ts/control.h, in the net's arena. NULL: there are too many transitions, or none.
+/* The facts of ts/control.h, in the net's arena. NULL: there are too many transitions, none,
+ * or they have priorities, by which any transition may disable any other.
  */
 const struct ts_control *net_control(const struct net *, const struct net_layout *,
                                      const struct fire *, bool has_properties);

@@ -7,6 +7,7 @@
 
 #include "ts/describe/explain.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 #define EXPLAIN_MOST   12u /* transitions that are listed */
@@ -20,7 +21,7 @@ struct explained {
 };
 
 struct lack {
-  uint32_t transition, places; /* places that have too few tokens */
+  uint32_t transition, places; /* places that have too few tokens, or too many */
 };
 
 static uint32_t lacks(const struct explained *m, uint32_t t, const uint8_t *state) {
@@ -28,6 +29,9 @@ static uint32_t lacks(const struct explained *m, uint32_t t, const uint8_t *stat
   uint32_t n = 0;
   for (uint32_t i = in->start[t]; i < in->start[t + 1]; i++)
     n += net_tokens(m->layout, in->at[i].place, state) < in->at[i].weight;
+  const struct net_arcs *below = &m->net->below;
+  for (uint32_t i = below->start[t]; i < below->start[t + 1]; i++)
+    n += net_tokens(m->layout, below->at[i].place, state) >= below->at[i].weight;
   return n;
 }
 
@@ -36,6 +40,20 @@ static int fewer(const void *a, const void *b) {
   if (x->places != y->places)
     return x->places < y->places ? -1 : 1;
   return x->transition < y->transition ? -1 : 1;
+}
+
+/* What an inhibitor arc or a capacity asks for. */
+static const char *limit_text(const struct net *net, uint32_t t, const struct net_arc *arc,
+                              struct arena *arena) {
+  const struct net_place *place = &net->place[arc->place];
+  const int64_t adds =
+      (int64_t)net_weight(&net->out, t, arc->place) - net_weight(&net->in, t, arc->place);
+  if (place->capacity > 0 && adds > 0 && arc->weight + adds == place->capacity + 1)
+    return arena_printf(arena, "room for %lld in %s of capacity %u", (long long)adds,
+                        place->name, place->capacity);
+  return arc->weight == 1
+             ? arena_printf(arena, "no token in %s", place->name)
+             : arena_printf(arena, "fewer than %u tokens in %s", arc->weight, place->name);
 }
 
 static const char *lack_text(const struct explained *m, uint32_t t, const uint8_t *state,
@@ -54,6 +72,17 @@ static const char *lack_text(const struct explained *m, uint32_t t, const uint8_
       text =
           arena_printf(arena, "%s%s%u token%s in %s, has %u", text, n > 1 ? "; " : "", weight,
                        weight == 1 ? "" : "s", m->net->place[in->at[i].place].name, has);
+  }
+  const struct net_arcs *below = &m->net->below;
+  for (uint32_t i = below->start[t]; i < below->start[t + 1]; i++) {
+    const uint32_t has = net_tokens(m->layout, below->at[i].place, state);
+    if (has < below->at[i].weight)
+      continue;
+    if (n++ >= EXPLAIN_PLACES)
+      more++;
+    else
+      text = arena_printf(arena, "%s%s%s, has %u", text, n > 1 ? "; " : "",
+                          limit_text(m->net, t, &below->at[i], arena), has);
   }
   return more == 0 ? text : arena_printf(arena, "%s; and %u more", text, more);
 }
@@ -108,6 +137,16 @@ static void add_tokens(struct tokens *t, const struct net_term *term) {
                            t->model->net->place[term->item[i]].name, has);
     t->n++;
   }
+  const struct net *net = t->model->net;
+  for (uint32_t i = 0; term->kind == NET_PROPER && i < net->n_place_groups && t->n < MOST;
+       i++) {
+    const struct net_group *group = &net->place_group[i];
+    const uint64_t has = net_group_tokens(t->model->layout, group, t->state);
+    if (has > 0)
+      t->text =
+          arena_printf(t->arena, "%s%s%s = %llu", t->text, t->n++ > 0 ? ", " : "",
+                       net->places_by_id ? group->id : group->name, (unsigned long long)has);
+  }
   add_tokens(t, term->a);
   add_tokens(t, term->b);
 }
@@ -124,14 +163,6 @@ static const char *property(const struct ts_explain *x, uint32_t i, const uint8_
 
 /* ---- places that are too full -------------------------------------------------------- */
 
-/* Arcs of a transition ascend by place. */
-static uint32_t weight_at(const struct net_arcs *arcs, uint32_t t, uint32_t place) {
-  for (uint32_t i = arcs->start[t]; i < arcs->start[t + 1]; i++)
-    if (arcs->at[i].place == place)
-      return arcs->at[i].weight;
-  return 0;
-}
-
 /* "q has 255 tokens, and t puts 1 there". */
 static const char *fault(const struct ts_explain *x, const uint8_t *before,
                          const struct ts_event_part *part, struct arena *arena) {
@@ -140,10 +171,11 @@ static const char *fault(const struct ts_explain *x, const uint8_t *before,
   const struct net_arcs *out = &m->net->out;
   for (uint32_t i = out->start[t]; i < out->start[t + 1]; i++) {
     const uint32_t place = out->at[i].place, puts = out->at[i].weight;
-    const uint32_t takes = weight_at(&m->net->in, t, place);
+    const uint32_t takes = net_weight(&m->net->in, t, place);
     const uint64_t has = net_tokens(m->layout, place, before);
     const struct net_slot *slot = &m->layout->slot[m->layout->spot[place].slot];
-    if (slot->is_bounded || slot->n_places > 1 || has - takes + puts <= slot->most)
+    const uint64_t keeps = net_arc_at(&m->net->reset, t, place) != NULL ? 0 : has - takes;
+    if (slot->is_bounded || slot->n_places > 1 || keeps + puts <= slot->most)
       continue;
     const char *taken = takes == 0 ? "" : arena_printf(arena, "takes %u and ", takes);
     return arena_printf(arena, "%s has %llu tokens, and %s %sputs %u there",
@@ -153,6 +185,32 @@ static const char *fault(const struct ts_explain *x, const uint8_t *before,
   return NULL;
 }
 
+static const char *transition_name(const struct net *net, uint32_t group) {
+  const struct net_group *g = &net->transition_group[group];
+  return net->transitions_by_id ? g->id : g->name;
+}
+
+static void flaw(const struct ts_explain *x, uint32_t index, char *text, size_t size) {
+  const struct net *net = ((const struct explained *)x->model)->net;
+  const uint32_t node = index / TS_FLAWS;
+  switch (index % TS_FLAWS) {
+  case TS_UNBOUNDED:
+    snprintf(text, size, "place %s is unbounded", net->place[node].name);
+    break;
+  case TS_NO_COMPLETION:
+    snprintf(text, size, "not sound: no option to complete: the final marking is out of reach");
+    break;
+  case TS_NEVER_FIRES:
+    snprintf(text, size, "not sound: transition %s is dead", transition_name(net, node));
+    break;
+  case TS_NOT_LIVE:
+    snprintf(text, size, "not live: transition %s is dead", transition_name(net, node));
+    break;
+  default:
+    snprintf(text, size, "not reversible: the initial marking is out of reach");
+  }
+}
+
 const struct ts_explain *net_explain(const struct net *net, const struct net_layout *layout,
                                      const struct ts_shape *shape,
                                      const struct net_term *const *holds,
@@ -160,7 +218,11 @@ const struct ts_explain *net_explain(const struct net *net, const struct net_lay
   struct ts_explain *explain = ARENA_NEW(net->arena, struct ts_explain);
   struct explained *m = ARENA_NEW(net->arena, struct explained);
   *m = (struct explained){net, layout, holds, transition};
-  *explain = (struct ts_explain){
-      .model = m, .shape = shape, .waiters = waiters, .property = property, .fault = fault};
+  *explain = (struct ts_explain){.model = m,
+                                 .shape = shape,
+                                 .waiters = waiters,
+                                 .property = property,
+                                 .fault = fault,
+                                 .flaw = flaw};
   return explain;
 }

@@ -28,6 +28,8 @@ static inline void store(uint8_t *at, uint32_t bytes, uint32_t value) {
   uint16_t two = (uint16_t)value;
   if (bytes == 2)
     memcpy(at, &two, sizeof two);
+  else if (bytes == 1)
+    *at = (uint8_t)value;
   else
     memcpy(at, &value, sizeof value);
 }
@@ -78,7 +80,7 @@ static void do_wide(const struct fire *f, const struct fire_action *a, uint8_t *
   const struct fire_wide *effect = f->wide_effect + a->wide_effect;
   for (uint32_t i = 0; i < a->n_wide_effects; i++) {
     uint8_t *at = row + effect[i].offset;
-    store(at, effect[i].bytes, load(at, effect[i].bytes) + effect[i].by);
+    store(at, effect[i].bytes, (load(at, effect[i].bytes) & effect[i].most) + effect[i].by);
   }
 }
 
@@ -248,12 +250,46 @@ uint32_t fire_count(const struct fire *f, const uint8_t *state, const uint64_t *
   return n;
 }
 
+/* All guards of an action hold, the watch included. */
+static bool has_tokens(const struct fire *f, uint32_t action, const uint8_t *state) {
+  struct fire_action a = f->action[action];
+  if (a.watching == FIRE_BYTE) {
+    a.guard--;
+    a.n_guards++;
+  } else if (a.watching == FIRE_WIDE) {
+    a.wide_guard--;
+    a.n_wide_guards++;
+  }
+  return guards_hold(f, &a, state);
+}
+
+/* The position in f->ranked of the first action that has its tokens, or n_actions. */
+static uint32_t first_ranked(const struct fire *f, const uint8_t *state) {
+  uint32_t i = 0;
+  while (i < f->n_actions && !has_tokens(f, f->ranked[i].action, state))
+    i++;
+  return i;
+}
+
+/* As fire_all(), with priorities. Actions of one rank are in their usual order. */
+__attribute__((noinline)) static uint32_t fire_highest(struct firing w) {
+  const struct fire *f = w.f;
+  const uint32_t first = first_ranked(f, w.state);
+  for (uint32_t i = first; i < f->n_actions && f->ranked[i].rank == f->ranked[first].rank;
+       i++) {
+    const uint32_t action = f->ranked[i].action;
+    if (has_tokens(f, action, w.state) && fire_range(&w, action, action + 1) == action)
+      return action;
+  }
+  return TS_NONE;
+}
+
 int32_t fire_successors(const struct fire *f, const uint8_t *state, struct ts_event *cursor,
                         const uint64_t *skip, struct ts_batch *out) {
   struct firing w = {.f = f, .state = state, .skip = skip, .out = out, .from = cursor->action};
   if (cursor->choice > 0) /* every action has one outcome */
     w.from++;
-  uint32_t left = fire_all(&w);
+  uint32_t left = f->ranked == NULL ? fire_all(&w) : fire_highest(w);
   if (left == TS_NONE)
     return 0;
   *cursor = (struct ts_event){left, 0};
@@ -276,15 +312,10 @@ uint32_t fire_most(const struct fire *f) {
 }
 
 bool fire_enabled(const struct fire *f, uint32_t action, const uint8_t *state) {
-  struct fire_action a = f->action[action];
-  if (a.watching == FIRE_BYTE) {
-    a.guard--;
-    a.n_guards++;
-  } else if (a.watching == FIRE_WIDE) {
-    a.wide_guard--;
-    a.n_wide_guards++;
-  }
-  return guards_hold(f, &a, state);
+  if (!has_tokens(f, action, state))
+    return false;
+  return f->ranked == NULL || f->ranked[first_ranked(f, state)].rank ==
+                                  f->net->transition[f->transition[action]].rank;
 }
 
 /* What an action adds is taken off again, modulo the size of a slot as it was added: so no

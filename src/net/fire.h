@@ -22,9 +22,9 @@ struct fire_effect { /* on a slot of one byte: += by, modulo 256 */
   uint8_t by;
 };
 
-struct fire_wide { /* the same of a slot of 2 or 4 bytes */
+struct fire_wide { /* the same of a slot of 2 or 4 bytes, and resets of any slot */
   uint32_t offset, bytes;
-  uint32_t low, most;
+  uint32_t low, most; /* of an effect, `most` masks the old value: all bits or none */
   uint32_t by;
 };
 
@@ -49,6 +49,10 @@ struct fire_unit { /* value v watches the actions range[first + v] to range[firs
   bool is_counter; /* of 2 or 4 bytes: values above 0 watch those of value 1 */
 };
 
+struct fire_ranked {
+  uint32_t action, rank;
+};
+
 struct fire {
   const struct net *net;
   const struct net_layout *layout;
@@ -69,6 +73,8 @@ struct fire {
   const uint32_t *counter;
   const uint32_t *transition, *number; /* of an action; and back, TS_NONE: never enabled */
   uint32_t bytes;                      /* of a state */
+  const struct fire_ranked
+      *ranked; /* all actions, the highest rank first; NULL: no priorities */
 };
 
 /* In the net's arena. `component_words`: 8-byte words of a component; fault[slot]: its
@@ -76,15 +82,15 @@ struct fire {
 struct fire *fire_make(const struct net *, const struct net_layout *, uint32_t component_words,
                        const uint32_t *fault);
 
-/* Whether an action is enabled. */
+/* Whether an action is enabled, and none of a higher rank is. */
 bool fire_enabled(const struct fire *, uint32_t action, const uint8_t *state);
 
 /* The only state from which an action can have led to this one, into a row. False: it cannot
- * have, for it is not enabled there. */
+ * have, for it is not enabled there. Not for nets with resets. */
 bool fire_undo(const struct fire *, uint32_t action, const uint8_t *state, uint8_t *row);
 
 /* How many actions are enabled that are not in the bitmap `skip` (or NULL), and lead to a state
- * that there is room for. */
+ * that there is room for. Not for nets with priorities. */
 uint32_t fire_count(const struct fire *, const uint8_t *state, const uint64_t *skip);
 
 /* No state has more of them enabled; TS_NONE: that is not known. */

@@ -47,6 +47,15 @@ static void make_unit(struct laying *l, const uint32_t *place, uint32_t n) {
   l->n++;
 }
 
+/* A reset breaks the invariant of a unit, and an inhibitor arc needs a number to compare. */
+static void set_special(struct laying *l, bool taken) {
+  const struct net *net = l->net;
+  for (uint32_t k = 0; k < net_count_arcs(net, &net->below); k++)
+    l->taken[net->below.at[k].place] = taken;
+  for (uint32_t k = 0; k < net_count_arcs(net, &net->reset); k++)
+    l->taken[net->reset.at[k].place] = taken;
+}
+
 static void find_units(struct laying *l) {
   struct conserve_want want = {.exact = true, .most = 1, .barred = l->taken};
   for (uint32_t i = 0; i < l->net->n_places; i++) {
@@ -85,6 +94,9 @@ static uint32_t *find_bounds(struct laying *l) {
           bound[set[k]] = (uint32_t)tokens;
     }
   }
+  for (uint32_t i = 0; i < net->n_places; i++)
+    if (net->place[i].capacity > 0 && net->place[i].capacity < bound[i])
+      bound[i] = net->place[i].capacity;
   bool safe = true;
   for (uint32_t i = 0; i < net->n_places; i++)
     safe = safe && (l->taken[i] || bound[i] <= 1);
@@ -156,7 +168,9 @@ struct net_layout *net_layout(const struct net *net, uint32_t bits, const char *
   l.layout->spot = ARENA_ARRAY(arena, net->n_places, struct net_spot);
   l.slot = ARENA_ARRAY(arena, net->n_places, struct net_slot);
   l.taken = ARENA_ARRAY(arena, net->n_places, bool);
+  set_special(&l, true);
   find_units(&l);
+  set_special(&l, false);
   const uint32_t *bound = find_bounds(&l);
   for (uint32_t i = 0; i < net->n_places; i++)
     if (!l.taken[i])
@@ -170,6 +184,14 @@ struct net_layout *net_layout(const struct net *net, uint32_t bits, const char *
                    "too many places",
                    l.layout->bytes, TS_MAX_BYTES);
   return NULL;
+}
+
+uint64_t net_group_tokens(const struct net_layout *layout, const struct net_group *group,
+                          const uint8_t *state) {
+  uint64_t tokens = group->constant;
+  for (uint32_t i = 0; i < group->n; i++)
+    tokens += net_tokens(layout, group->first + i, state);
+  return tokens;
 }
 
 uint32_t net_tokens(const struct net_layout *layout, uint32_t place, const uint8_t *state) {

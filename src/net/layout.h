@@ -40,5 +40,8 @@ struct net_layout *net_layout(const struct net *, uint32_t bits, const char **wh
 
 /* Tokens of a place in a state. */
 uint32_t net_tokens(const struct net_layout *, uint32_t place, const uint8_t *state);
+/* The same of all colours of a place of the text. */
+uint64_t net_group_tokens(const struct net_layout *, const struct net_group *,
+                          const uint8_t *state);
 
 #endif

@@ -1,6 +1,7 @@
 /* marking.c - terms over markings, evaluated as trees. */
 #include "net/marking.h"
 
+#include "net/final.h"
 #include "net/fire.h"
 
 static int64_t count(const struct fire *f, const struct net_term *term, const uint8_t *state) {
@@ -61,6 +62,8 @@ int64_t net_evaluate(const struct fire *f, const struct net_term *term, const ui
     return any_enabled(f, term, state);
   case NET_DEAD:
     return !fire_any(f, state);
+  case NET_PROPER:
+    return !final_is_exceeded(f->net, f->layout, state);
   case NET_BOUNDED:
     return is_bounded(f, term->value, state);
   case NET_NEG:

@@ -15,6 +15,7 @@
  *  FIREABLE        place[n]     1 if one of these transitions is enabled
  *  BOUNDED         value        1 if no place holds more tokens than this
  *  DEAD            -            1 if no transition is enabled
+ *  PROPER          -            0 if the marking is a final one with more tokens
  *  ADD SUB MUL     a, b
  *  NEG NOT         a
  *  LT LE EQ NE     a, b         0 or 1
@@ -26,6 +27,7 @@ enum net_term_kind {
   NET_FIREABLE,
   NET_BOUNDED,
   NET_DEAD,
+  NET_PROPER,
   NET_ADD,
   NET_SUB,
   NET_MUL,

@@ -4,6 +4,7 @@
 #include "net/backward.h"
 #include "net/control.h"
 #include "net/explain.h"
+#include "net/final.h"
 #include "net/fire.h"
 
 #include "ts/patch.h"
@@ -133,11 +134,38 @@ static void add_actions(struct shaping *s) {
   s->shape->action = action;
 }
 
+/* Adds the slots of special arcs that a set of n lacks. Returns its new size. */
+static uint32_t add_special(const struct shaping *s, const struct net_arcs *arcs, uint32_t t,
+                            uint32_t *set, uint32_t n) {
+  for (uint32_t k = arcs->start[t]; k < arcs->start[t + 1]; k++) {
+    const uint32_t slot = s->layout->spot[arcs->at[k].place].slot;
+    uint32_t i = 0;
+    while (i < n && set[i] != slot)
+      i++;
+    set[i] = slot;
+    n += i == n;
+  }
+  return n;
+}
+
+/* Whether a transition below the highest rank may fire can depend on any place, so it reads
+ * this group of all slots. */
+static void add_whole_group(struct shaping *s) {
+  static const uint32_t start[] = {0, 1};
+  struct ts_range *all = ARENA_NEW(s->net->arena, struct ts_range);
+  *all = (struct ts_range){0, s->layout->n_slots};
+  s->shape->n_groups = 1;
+  s->shape->group_start = start;
+  s->shape->group = all;
+}
+
 /* The slots of a transition's arcs; of `changed` ones those whose value it may change. */
 static void add_sets(struct shaping *s, struct ts_rows *rows, bool writes) {
   const struct fire *f = s->fire;
   const struct net *net = s->net;
-  size_t most = (size_t)net->in.start[net->n_transitions] + net->out.start[net->n_transitions];
+  size_t most = (size_t)net->in.start[net->n_transitions] + net->out.start[net->n_transitions] +
+                net_count_arcs(net, &net->below) + net_count_arcs(net, &net->reset) +
+                f->n_actions;
   uint32_t *start = ARENA_ARRAY(net->arena, (size_t)f->n_actions + 1, uint32_t);
   uint32_t *item = ARENA_ARRAY(net->arena, most, uint32_t), n = 0;
   uint32_t *seen = ARENA_ARRAY(net->arena, s->layout->n_slots, uint32_t);
@@ -161,7 +189,13 @@ static void add_sets(struct shaping *s, struct ts_rows *rows, bool writes) {
     for (uint32_t k = from; k < n; k++)
       if (!writes || by[item[k]] != 0)
         item[kept++] = item[k];
-    n = kept;
+    n = from + add_special(s, &net->reset, t, item + from, kept - from);
+    if (!writes)
+      n = from + add_special(s, &net->below, t, item + from, n - from);
+    if (!writes && s->shape->n_groups > 0 && net->transition[t].rank < f->ranked[0].rank) {
+      n = from;
+      item[n++] = s->layout->n_slots;
+    }
     start[i + 1] = n;
   }
   *rows = (struct ts_rows){start, item};
@@ -285,6 +319,11 @@ static int32_t successors(const struct ts *ts, const uint8_t *state, uint32_t le
   return fire_successors(net_model_of(ts)->fire, state, cursor, skip, out);
 }
 
+static int32_t ends(const struct ts *ts, const uint8_t *state, uint32_t length) {
+  (void)length;
+  return final_is_reached(net_model_of(ts)->net, net_model_of(ts)->layout, state);
+}
+
 static uint32_t undo(const struct ts *ts, const uint8_t *state, uint32_t length,
                      struct ts_event event, uint8_t *row) {
   return fire_undo(net_model_of(ts)->fire, event.action, state, row) ? length : 0;
@@ -312,20 +351,22 @@ static const struct ts_code net_code = {.abi = TS_ABI,
                                         .successors = successors,
                                         .violated = violated,
                                         .measure = measure,
-                                        .letter = letter,
-                                        .undo = undo};
+                                        .letter = letter};
 
 static void make_shape(struct shaping *s, const struct net_options *options) {
   *s->shape = (struct ts_shape){.name = s->net->name,
                                 .model_hash = s->net->hash,
                                 .max_bytes = s->layout->bytes,
                                 .fixed_length = true,
+                                .places = options->is_widened ? options->counter_bits : 0,
                                 .n_initial = 1};
   add_slots(s);
   add_components(s);
   add_faults(s);
   s->fire = fire_make(s->net, s->layout, s->component_words, s->fault);
   add_actions(s);
+  if (s->fire->ranked != NULL && s->layout->n_slots > 0)
+    add_whole_group(s);
   add_sets(s, &s->shape->reads, false);
   add_sets(s, &s->shape->writes, true);
   if (patch_is_long(s->shape))
@@ -371,7 +412,10 @@ struct net_model *net_open(const struct net *net, const struct net_options *opti
   model->ts.shape = s.shape;
   model->ts.self = model;
   model->code = net_code;
-  if (options->backward) {
+  model->code.ends = net->n_finals > 0 ? ends : NULL;
+  model->code.undo = net_count_arcs(net, &net->reset) > 0 ? NULL : undo;
+  model->wants_backward = options->backward;
+  if (options->backward && net_why_forward(net) == NULL) {
     model->backward = net_backward_make(net, layout, s.component_words, s.fault, s.fire);
     s.shape->most_predecessors = net_most_predecessors(model->backward);
     model->code.predecessors = predecessors;
@@ -384,11 +428,38 @@ struct net_model *net_open(const struct net *net, const struct net_options *opti
   return model;
 }
 
-const struct net_model *net_model_if(const struct ts *ts) {
-  return ts_code(ts)->successors == successors ? net_model_of(ts) : NULL;
+struct net_model *net_widen(const struct net_model *model, uint32_t bits, const char **why) {
+  const struct ts_shape *shape = model->shape;
+  const struct net_options options = {.backward = model->wants_backward,
+                                      .counter_bits = bits,
+                                      .is_widened = true,
+                                      .n_properties = model->n_properties,
+                                      .n_measures = shape->n_measures,
+                                      .property = model->property,
+                                      .measure = model->measure,
+                                      .n_atoms = shape->n_atoms,
+                                      .n_claims = shape->n_claims,
+                                      .atom = model->atom,
+                                      .claim = shape->claim};
+  return net_open(model->net, &options, why);
 }
 
-bool net_enabled(const struct net_model *model, uint32_t transition, const uint8_t *state) {
-  uint32_t action = model->fire->number[transition];
-  return action != TS_NONE && fire_enabled(model->fire, action, state);
+const char *net_why_forward(const struct net *net) {
+  return net_count_arcs(net, &net->reset) > 0 ? "it has reset arcs"
+         : net->has_priorities                ? "it has priorities"
+                                              : NULL;
+}
+
+bool net_group_enabled(const struct net_model *model, uint32_t group, const uint8_t *state) {
+  const struct net_group *g = &model->net->transition_group[group];
+  for (uint32_t i = 0; i < g->n; i++) {
+    const uint32_t action = model->fire->number[g->first + i];
+    if (action != TS_NONE && fire_enabled(model->fire, action, state))
+      return true;
+  }
+  return false;
+}
+
+const struct net_model *net_model_if(const struct ts *ts) {
+  return ts_code(ts)->successors == successors ? net_model_of(ts) : NULL;
 }

@@ -22,21 +22,9 @@ static enum net_answer exhausted(const struct net_query *query) {
   return query->kind == NET_STABLE ? NET_FALSE : NET_TRUE;
 }
 
-static bool is_fireable(const struct net_queries *q, uint32_t group, const uint8_t *state) {
-  const struct net_group *g = &q->model->net->transition_group[group];
-  for (uint32_t i = 0; i < g->n; i++)
-    if (net_enabled(q->model, g->first + i, state))
-      return true;
-  return false;
-}
-
 /* Tokens of all colours, as everywhere in the contest's questions. */
 static uint64_t tokens_of(const struct net_queries *q, uint32_t group, const uint8_t *state) {
-  const struct net_group *g = &q->model->net->place_group[group];
-  uint64_t tokens = g->constant;
-  for (uint32_t i = 0; i < g->n; i++)
-    tokens += net_tokens(q->model->layout, g->first + i, state);
-  return tokens;
+  return net_group_tokens(q->model->layout, &q->model->net->place_group[group], state);
 }
 
 /* Groups that the marking does not decide stay. Returns their number. */
@@ -46,7 +34,7 @@ static uint32_t sieve(const struct net_queries *q, const struct net_query *query
   for (uint32_t i = 0; i < n_left; i++) {
     bool stays = query->kind == NET_STABLE
                      ? tokens_of(q, left[i], state) == tokens_of(q, left[i], q->initial)
-                     : !is_fireable(q, left[i], state);
+                     : !net_group_enabled(q->model, left[i], state);
     if (stays)
       left[n++] = left[i];
   }
@@ -97,6 +85,12 @@ static void look(const struct net_queries *q, const struct net_query *query,
     if (!is_one_safe(q, state))
       found->answer = NET_FALSE;
     break;
+  case NET_LIVE:
+    if (q->model->net->n_transition_groups > 0 && !fire_any(q->model->fire, state))
+      found->answer = NET_FALSE;
+    break;
+  case NET_FIGURE:
+    break;
   default:
     found->n_left = sieve(q, query, lists + query->list, found->n_left, state);
     if (found->n_left == 0)
@@ -114,12 +108,20 @@ static enum net_answer answer_at_once(const struct net *net, const struct net_qu
                                                                         : NET_UNKNOWN;
 }
 
+void net_queries_use(struct net_queries *q, const struct net_model *model) {
+  if (q->model == model)
+    return;
+  uint8_t *initial = arena_alloc(model->net->arena, model->layout->bytes + 8u);
+  ts_code(&model->ts)->initial(&model->ts, 0, initial);
+  q->model = model;
+  q->initial = initial;
+}
+
 void net_queries_begin(struct net_queries *q, const struct net_model *model,
                        struct net_query *query, uint32_t n) {
   const struct net *net = model->net;
-  uint8_t *initial = arena_alloc(net->arena, model->layout->bytes + 8u);
-  *q = (struct net_queries){.model = model, .query = query, .n = n, .initial = initial};
-  ts_code(&model->ts)->initial(&model->ts, 0, initial);
+  *q = (struct net_queries){.query = query, .n = n};
+  net_queries_use(q, model);
   size_t listed = n;
   for (uint32_t i = 0; i < n; i++) {
     query[i].list = (uint32_t)listed;
@@ -195,13 +197,19 @@ void net_queries_found(struct net_queries *q, const char *id, bool accepted) {
       q->query[i].answer = accepted != q->query[i].inverted ? NET_FALSE : NET_TRUE;
 }
 
-void net_queries_end(struct net_queries *q) {
+void net_queries_end(struct net_queries *q, const uint64_t figure[NET_FIGURES], bool is_live) {
   static const enum net_answer answer[] = {
       [NET_POSSIBLE] = NET_FALSE, [NET_ALWAYS] = NET_TRUE,      [NET_BOUND] = NET_NUMBER,
-      [NET_ONE_SAFE] = NET_TRUE,  [NET_QUASI_LIVE] = NET_FALSE, [NET_STABLE] = NET_TRUE};
+      [NET_ONE_SAFE] = NET_TRUE,  [NET_QUASI_LIVE] = NET_FALSE, [NET_STABLE] = NET_TRUE,
+      [NET_LIVE] = NET_TRUE,      [NET_FIGURE] = NET_NUMBER};
   const uint32_t *open = lists_of(q, q->known);
-  for (uint32_t i = 0; i < q->known->n_open; i++)
-    q->known->of[open[i]].answer = answer[q->query[open[i]].kind];
+  for (uint32_t i = 0; i < q->known->n_open; i++) {
+    const struct net_query *query = &q->query[open[i]];
+    struct net_finding *found = &q->known->of[open[i]];
+    found->answer = query->kind == NET_LIVE && !is_live ? NET_FALSE : answer[query->kind];
+    if (query->kind == NET_FIGURE)
+      found->number = (int64_t)figure[query->figure];
+  }
   q->known->n_open = 0;
   publish(q);
 }

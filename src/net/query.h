@@ -16,8 +16,18 @@ enum net_query_kind {
   NET_ONE_SAFE,    /* no place, all its colours together, ever holds two tokens */
   NET_QUASI_LIVE,  /* every transition is enabled somewhere, for some colours */
   NET_STABLE,      /* some place, all its colours together, always holds as many tokens */
+  NET_LIVE,        /* every transition can always fire again; see terminal.h */
+  NET_FIGURE,      /* of the whole state space; the one who searched knows it */
   NET_RUNS,        /* no run is accepted by the claim; a search of its own */
   NET_NOT_ANSWERED /* `why` says why not */
+};
+
+enum net_figure {
+  NET_MARKINGS,
+  NET_FIRINGS,
+  NET_MOST_IN_PLACE,
+  NET_MOST_IN_MARKING,
+  NET_FIGURES
 };
 
 enum net_answer { NET_UNKNOWN, NET_TRUE, NET_FALSE, NET_NUMBER };
@@ -30,6 +40,7 @@ struct net_query {
   const struct claim *claim; /* RUNS: over these atoms; its name is the id */
   const struct net_atom *atom;
   bool inverted; /* RUNS: true is the answer if a run is accepted */
+  enum net_figure figure;
   enum net_answer answer;
   int64_t number; /* the answer NET_NUMBER */
   uint32_t list;  /* QUASI_LIVE, STABLE: where its groups begin in the lists of the findings */
@@ -61,6 +72,8 @@ struct net_queries {
  * arena. */
 void net_queries_begin(struct net_queries *, const struct net_model *, struct net_query *,
                        uint32_t n);
+/* The markings to come are of this model, which is the same net in another layout. */
+void net_queries_use(struct net_queries *, const struct net_model *);
 /* A marking that was not there before. False: everything is decided. */
 bool net_queries_visit(struct net_queries *, const uint8_t *state);
 /* The same into a copy of `known`; threads may call it at once. True if that brings a decision
@@ -71,6 +84,6 @@ bool net_queries_merge(struct net_queries *, const struct net_findings *);
 /* What the search for a claim came to: whether a run is accepted. */
 void net_queries_found(struct net_queries *, const char *id, bool accepted);
 /* All markings were visited: what is open gets its answer. */
-void net_queries_end(struct net_queries *);
+void net_queries_end(struct net_queries *, const uint64_t figure[NET_FIGURES], bool is_live);
 
 #endif

@@ -138,6 +138,10 @@ void net_survey_event(struct net_survey *s, const uint8_t *state, uint32_t actio
   const struct net_model *model = s->model;
   uint32_t t = model->fire->transition[action];
   const struct net_arcs *out = &model->net->out;
+  if (net_count_arcs(model->net, &model->net->reset) > 0) { /* growth varies */
+    net_survey_state(s, &s->most, state);
+    return;
+  }
   if (from != s->from) {
     s->tokens = survey_all(s, &s->most, state) - (uint64_t)s->growth[action];
     s->from = from;

@@ -9,6 +9,8 @@ struct need {
   uint32_t slot, low, most;
   uint32_t by;       /* added, modulo what the slot holds */
   bool wants, grows; /* grows: tokens are added */
+  bool is_capped;    /* `most` comes from an inhibitor arc */
+  bool is_reset;     /* `by` is added to 0 */
 };
 
 struct order { /* of actions */
@@ -91,12 +93,31 @@ static void add_output(struct tables *t, const struct net_arc *arc) {
   need_of(t, spot.slot)->by += is_unit ? spot.value : arc->weight;
 }
 
+/* Such a place has a counter. False: it can never be enabled. */
+static bool add_inhibitor(struct tables *t, const struct net_arc *arc) {
+  const uint32_t slot = t->layout->spot[arc->place].slot;
+  if (arc->weight > t->layout->slot[slot].most)
+    return true;
+  struct need *need = need_of(t, slot);
+  need->is_capped = true;
+  need->most = arc->weight - 1;
+  return arc->weight > need->low;
+}
+
 static bool gather(struct tables *t, uint32_t transition) {
   const struct net *net = t->net;
   t->need.n = 0;
   for (uint32_t i = net->in.start[transition]; i < net->in.start[transition + 1]; i++)
     if (!add_input(t, &net->in.at[i]))
       return false;
+  for (uint32_t i = net->below.start[transition]; i < net->below.start[transition + 1]; i++)
+    if (!add_inhibitor(t, &net->below.at[i]))
+      return false;
+  for (uint32_t i = net->reset.start[transition]; i < net->reset.start[transition + 1]; i++) {
+    struct need *need = need_of(t, t->layout->spot[net->reset.at[i].place].slot);
+    need->is_reset = true;
+    need->by = 0;
+  }
   for (uint32_t i = net->out.start[transition]; i < net->out.start[transition + 1]; i++)
     add_output(t, &net->out.at[i]);
   for (uint32_t i = 0; i < t->need.n; i++)
@@ -172,7 +193,7 @@ static void add_guard(struct tables *t, struct fire_action *a, const struct need
     a->n_wide_guards += !is_watch;
     a->wide_guard += is_watch;
   } else {
-    uint32_t span = slot->is_unit ? 0 : 255 - need->low;
+    uint32_t span = slot->is_unit ? 0 : (need->is_capped ? need->most : 255) - need->low;
     *ARENA_PUSH(t->net->arena, &t->guard) =
         (struct fire_guard){(uint16_t)slot->offset, (uint8_t)need->low, (uint8_t)span};
     a->n_guards += !is_watch;
@@ -183,12 +204,15 @@ static void add_guard(struct tables *t, struct fire_action *a, const struct need
 static void add_effect(struct tables *t, struct fire_action *a, const struct need *need) {
   const struct net_slot *slot = &t->layout->slot[need->slot];
   uint32_t component = slot->offset / 8 / t->component_words;
-  if (need->by == 0)
+  if (need->by == 0 && !need->is_reset)
     return;
   a->changed |= UINT64_C(1) << (component < 63 ? component : 63);
-  if (slot->bytes > 1) {
+  if (slot->bytes > 1 || need->is_reset) {
     *ARENA_PUSH(t->net->arena, &t->wide_effect) =
-        (struct fire_wide){.offset = slot->offset, .bytes = slot->bytes, .by = need->by};
+        (struct fire_wide){.offset = slot->offset,
+                           .bytes = slot->bytes,
+                           .most = need->is_reset ? 0 : UINT32_MAX,
+                           .by = need->by};
     a->n_wide_effects++;
   } else {
     *ARENA_PUSH(t->net->arena, &t->effect) =
@@ -197,7 +221,7 @@ static void add_effect(struct tables *t, struct fire_action *a, const struct nee
   }
   if (!slot->is_bounded && need->grows) {
     bool never = need->by > slot->most;
-    uint32_t most = never ? 0 : slot->most - need->by;
+    uint32_t most = never ? 0 : slot->most - (need->is_reset ? 0 : need->by);
     *ARENA_PUSH(t->net->arena, &t->limit) =
         (struct fire_limit){slot->offset, slot->bytes, most, t->fault[need->slot], never};
     a->n_limits++;
@@ -213,12 +237,14 @@ static void add_action(struct tables *t, struct fire_action *a, const struct ord
                             .wide_guard = t->wide_guard.n,
                             .wide_effect = t->wide_effect.n,
                             .limit = t->limit.n};
-  for (uint32_t i = 0; i < t->need.n && t->need.at[i].wants; i++) {
+  for (uint32_t i = 0; i < t->need.n; i++) {
     const struct need *need = &t->need.at[i];
-    if (i == 0) {
+    if (!need->wants && !need->is_capped)
+      continue;
+    if (i == 0 && need->wants) {
       a->watching = t->layout->slot[need->slot].bytes > 1 ? FIRE_WIDE : FIRE_BYTE;
       add_guard(t, a, need, true);
-      if (t->layout->slot[need->slot].is_unit || need->low <= 1)
+      if (t->layout->slot[need->slot].is_unit || (need->low <= 1 && !need->is_capped))
         continue;
     }
     add_guard(t, a, need, false);
@@ -303,6 +329,21 @@ static void begin_tables(struct tables *t) {
   *ARENA_PUSH(arena, &t->range) = 0;
 }
 
+static int by_rank(const void *left, const void *right) {
+  const struct fire_ranked *a = left, *b = right;
+  if (a->rank != b->rank)
+    return a->rank > b->rank ? -1 : 1;
+  return a->action < b->action ? -1 : a->action > b->action;
+}
+
+static void rank_actions(struct fire *f) {
+  struct fire_ranked *ranked = ARENA_ARRAY(f->net->arena, f->n_actions, struct fire_ranked);
+  for (uint32_t i = 0; i < f->n_actions; i++)
+    ranked[i] = (struct fire_ranked){i, f->net->transition[f->transition[i]].rank};
+  qsort(ranked, f->n_actions, sizeof *ranked, by_rank);
+  f->ranked = ranked;
+}
+
 struct fire *fire_make(const struct net *net, const struct net_layout *layout,
                        uint32_t component_words, const uint32_t *fault) {
   struct arena *arena = net->arena;
@@ -339,5 +380,7 @@ struct fire *fire_make(const struct net *net, const struct net_layout *layout,
   f->limit = t->limit.at;
   f->transition = transition;
   f->number = number;
+  if (net->has_priorities && f->n_actions > 0)
+    rank_actions(f);
   return f;
 }

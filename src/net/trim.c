@@ -5,7 +5,8 @@
  * (a worklist, so in linear time) may fire as far as this can tell. A place whose tokens no
  * live transition changes is constant: the arcs to it always hold, or kill their
  * transition. One round of each may make work for the other, so they take turns; whenever
- * one stops, what is left is right.
+ * one stops, what is left is right. Inhibitor arcs are assumed to let a transition fire unless
+ * their place is constant.
  */
 #include "net/net.h"
 
@@ -85,9 +86,11 @@ static void note_changes(struct trim *t, uint32_t transition) {
     if (takes != puts)
       t->changes[place] = true;
   }
+  for (uint32_t k = net->reset.start[transition]; k < net->reset.start[transition + 1]; k++)
+    t->changes[net->reset.at[k].place] = true;
 }
 
-/* Bars live transitions that want more of a constant place than it has. */
+/* Bars live transitions that want more of a constant place than it has, or less. */
 static bool bar(struct trim *t, bool *barred) {
   const struct net *net = t->net;
   bool any = false;
@@ -100,6 +103,12 @@ static bool bar(struct trim *t, bool *barred) {
       const struct net_arc *arc = &net->in.at[k];
       if (!t->changes[arc->place] && net->place[arc->place].initial < arc->weight)
         barred[i] = any = true;
+    }
+  for (uint32_t i = 0; i < net->n_transitions; i++)
+    for (uint32_t k = net->below.start[i]; t->live[i] && k < net->below.start[i + 1]; k++) {
+      const struct net_arc *arc = &net->below.at[k];
+      if ((t->changes[arc->place] ? 0 : net->place[arc->place].initial) >= arc->weight)
+        any = barred[i] = true;
     }
   return any;
 }
@@ -154,6 +163,7 @@ static void keep_transitions(struct trim *t) {
     if (group->n++ == 0)
       group->first = n;
     net->transition[n++] = net->transition[i];
+    net->has_priorities |= net->transition[i].rank != net->transition[0].rank;
   }
   net->n_transitions = n;
 }
@@ -184,5 +194,7 @@ void net_trim(struct net *net) {
   keep_places(&t, number);
   keep_arcs(&t, &net->in, number);
   keep_arcs(&t, &net->out, number);
+  keep_arcs(&t, &net->below, number);
+  keep_arcs(&t, &net->reset, number);
   keep_transitions(&t);
 }

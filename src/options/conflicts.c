@@ -84,6 +84,9 @@ static bool check_values(struct options *o) {
   if (o->value[OPTION_NO_DEADLOCK].given &&
       (o->value[OPTION_PROPERTY].number & OPTIONS_DEADLOCK) != 0)
     return options_wrong(o, "--no-deadlock and --property deadlock contradict each other");
+  if (o->value[OPTION_QUERIES].given && (o->value[OPTION_PROPERTY].number & OPTIONS_TERMINAL))
+    return options_wrong(o, "--queries cannot be combined with --property sound, live or "
+                            "reversible: check them in a separate run");
   if ((warn & OPTIONS_WARN_SPIN) && (warn & OPTIONS_WARN_NO_SPIN))
     return options_wrong(o, "--warn spin and --warn no-spin contradict each other");
   if ((warn & OPTIONS_TRUNCATION) && o->command != COMMAND_CHECK)

@@ -96,6 +96,8 @@ static void print_checked(const struct outcome *run, FILE *out) {
     item(&list, run->system->has_ends ? "invalid end states" : "deadlocks");
   else if (states_were_searched(run))
     item(&list, "properties of states");
+  if (run->components != NULL)
+    item(&list, run->components);
   if (safety && has_trace(run->system))
     item(&list, "the trace");
   for (uint32_t i = 0, named = 0; i < run->n_claims; i++)

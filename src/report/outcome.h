@@ -45,6 +45,7 @@ struct outcome_answer {
   const char *id;
   const char *answer; /* "TRUE", "FALSE", a number; NULL: none */
   const char *why;    /* there is none, or NULL */
+  bool is_figure;     /* of the state space, not of a formula */
 };
 
 /* What was found of a claim, or of the properties of states, where there were several searches
@@ -92,9 +93,10 @@ struct outcome {
   enum outcome_verdict verdict;
   const char *reason; /* no search: why; else a doubt about the result, or NULL */
   bool asked;         /* for other properties than runs accept: unchecked ones do not matter */
-  bool ends_are_errors; /* a deadlock or invalid end state is an error */
-  bool is_partial;      /* a claim may have kept this search from some states of the system */
-  bool counted_all;     /* --keep-going: the number of errors says something */
+  const char *components; /* what was asked of terminal components, "soundness"; or NULL */
+  bool ends_are_errors;   /* a deadlock or invalid end state is an error */
+  bool is_partial;        /* a claim may have kept this search from some states of the system */
+  bool counted_all;       /* --keep-going: the number of errors says something */
   const char *order, *store;
   const char *reduce;            /* what was asked not to be fired or kept, or NULL */
   const uint32_t *merged;        /* statements that were merged, or NULL: not asked */

@@ -425,7 +425,12 @@ static void print_cycle(const struct steps *steps, uint32_t n) {
   const uint32_t begins = steps->n_events - steps->n_cycle;
   if (steps->n_cycle == 0)
     return;
-  if (n == begins)
+  if (steps->grows && (n == begins || n == steps->n_events))
+    fprintf(steps->out, "%*s%s%s%s\n", indent_of(steps), "", style_on(steps->color, STYLE_BAD),
+            n == begins ? "the sequence that repeats begins here"
+                        : "and again, with more tokens each time",
+            style_off(steps->color));
+  else if (n == begins)
     fprintf(steps->out, "%*s%sthe cycle begins here%s\n", indent_of(steps), "",
             style_on(steps->color, STYLE_BAD), style_off(steps->color));
   else if (n == steps->n_events)

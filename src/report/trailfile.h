@@ -7,7 +7,8 @@
  *   option define=N=3                one line per option that changes what the model means
  *   invariant EXPR                   one line per --invariant of the run
  *   places 32                        processes that the model is laid out for, if it
- *                                    did not find out by itself
+ *                                    did not find out by itself; of a net, the bits of
+ *                                    counters that were widened
  *   legacy                           read the model as in version 3
  *   merge [fair]                     statements of the model were merged, if they were
  *   labels acceptance                or progress, or both lines: these were checked as well

@@ -10,6 +10,7 @@
 
 #include "base/utf8.h"
 #include "ts/claim.h"
+#include "ts/describe/explain.h"
 
 #include <string.h>
 
@@ -32,10 +33,11 @@ static void judge_answers(struct outcome *run) {
 void outcome_print_answers(const struct outcome *run, FILE *out) {
   for (uint32_t i = 0; i < run->n_answers; i++) {
     const struct outcome_answer *a = &run->answer[i];
+    const char *head = a->is_figure ? "" : "FORMULA ";
     if (a->answer != NULL)
-      fprintf(out, "FORMULA %s %s TECHNIQUES EXPLICIT\n", a->id, a->answer);
+      fprintf(out, "%s%s %s TECHNIQUES EXPLICIT\n", head, a->id, a->answer);
     else
-      fprintf(out, "FORMULA %s CANNOT_COMPUTE\n", a->id);
+      fprintf(out, "%s%s CANNOT_COMPUTE\n", head, a->id);
   }
 }
 
@@ -130,6 +132,8 @@ bool outcome_error_text(const struct outcome *run, char *text, size_t size) {
     snprintf(text, size, "deadlock");
   } else if (error->kind == SEARCH_INVALID_END) {
     snprintf(text, size, "invalid end state");
+  } else if (error->kind >= SEARCH_UNBOUNDED) {
+    ts_notes(shape)->explain->flaw(ts_notes(shape)->explain, error->index, text, size);
   } else if (is_fault(error) && error->index < shape->n_faults) {
     const struct ts_fault *fault = &shape->fault[error->index];
     snprintf(text, size, "%s: %s",
@@ -297,7 +301,10 @@ static void say_violated(const struct outcome *run, FILE *out) {
     fprintf(out, " after %s step%s", number_grouped(r->error.trail.n_events).at,
             number_plural(r->error.trail.n_events));
   if (r->error.trail.n_cycle > 0)
-    fprintf(out, ", a cycle of %s", number_grouped(r->error.trail.n_cycle).at);
+    fprintf(out,
+            r->error.kind == SEARCH_UNBOUNDED ? ", of which the last %s can repeat forever"
+                                              : ", a cycle of %s",
+            number_grouped(r->error.trail.n_cycle).at);
   if (run->counted_all && r->figures.errors > 1)
     fprintf(out,
             r->figures.forgetting.revisited > 0 ? "; errors were reached %s times"

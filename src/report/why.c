@@ -69,6 +69,8 @@ bool why_find(const struct ts *ts, const struct search_error *error, struct budg
   const size_t stride = ts_stride(ts->shape) + 8u;
   struct finding f = {.ts = ts, .arena = arena};
   *why = (struct why){0};
+  if (error->kind >= SEARCH_UNBOUNDED)
+    return false;
   if (error->trail.initial != TS_NONE && error->trail.n_cycle > 0)
     return cycle_find(ts, &error->trail, budget, arena, &why->cycle);
   f.before = arena_alloc(arena, stride);

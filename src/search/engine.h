@@ -68,6 +68,9 @@ struct engine {
 /* Every engine, ended by NULL; the first is the default. */
 extern const struct engine *const engines[];
 
+/* For search_options.terminal. No option names it, so it is not in the list. */
+extern const struct engine engine_terminal;
+
 /* The engine of a name; NULL: there is none. */
 const struct engine *engine_by_name(const char *name);
 

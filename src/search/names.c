@@ -24,7 +24,11 @@ const char *search_error_name(enum search_error_kind kind) {
                                      "claim-violated",
                                      "acceptance-cycle",
                                      "nonprogress-cycle",
-                                     "exclusive-channel"};
+                                     "exclusive-channel",
+                                     "unbounded",
+                                     "unsound",
+                                     "not-live",
+                                     "not-reversible"};
   return name[kind];
 }
 
@@ -34,6 +38,16 @@ enum search_error_kind search_property_error(const struct ts_property *property)
                                                 [TS_PROPERTY_CLAIM] = SEARCH_CLAIM,
                                                 [TS_PROPERTY_FORMULA] = SEARCH_CLAIM};
   return kind[property->kind];
+}
+
+enum search_error_kind search_flaw_error(uint32_t index) {
+  static const enum search_error_kind kind[TS_FLAWS] = {[TS_UNBOUNDED] = SEARCH_UNBOUNDED,
+                                                        [TS_NO_COMPLETION] = SEARCH_UNSOUND,
+                                                        [TS_NEVER_FIRES] = SEARCH_UNSOUND,
+                                                        [TS_NOT_LIVE] = SEARCH_NOT_LIVE,
+                                                        [TS_NOT_REVERSIBLE] =
+                                                            SEARCH_NOT_REVERSIBLE};
+  return kind[index % TS_FLAWS];
 }
 
 enum search_error_kind search_fault_error(const struct ts_shape *shape,

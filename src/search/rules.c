@@ -7,6 +7,7 @@
 #include "search/rules.h"
 
 #include "search/rules_cycles.h"
+#include "search/rules_forget.h"
 #include "search/rules_threads.h"
 #include "search/rules_traits.h"
 
@@ -55,61 +56,6 @@ static bool size_without_use(const struct rules_case *c) {
 
 static bool table_too_large(const struct rules_case *c) {
   return c->memory > 0 && c->search->store.size >= c->memory;
-}
-
-static bool forgets_in_lossy(const struct rules_case *c) {
-  return c->search->forget.kind != NULL && !(c->search->store.kind->has & STORE_EXACT);
-}
-
-static bool forgets_in_fixed(const struct rules_case *c) {
-  return c->search->forget.kind != NULL && !forgets_in_lossy(c) &&
-         !rules_can_cache(c->search->store.kind);
-}
-
-static bool forgets_in_rebuilding(const struct rules_case *c) {
-  return c->search->forget.kind != NULL && (c->search->store.kind->has & STORE_REBUILDS);
-}
-
-static bool forgets_ancestors(const struct rules_case *c) {
-  return forgets_in_rebuilding(c) &&
-         (!rules_drops(c->search->forget.kind) || rules_by_progress(c->search->forget.kind));
-}
-
-static bool forgets_in_variant(const struct rules_case *c) {
-  return forgets_in_rebuilding(c) && (c->search->store.rebuild.variants &
-                                      (STORE_SHORTENS | STORE_ACTIONS | STORE_BACKWARD));
-}
-
-static bool sweeps_without_progress(const struct rules_case *c) {
-  return c->search->forget.kind != NULL && rules_by_progress(c->search->forget.kind) &&
-         c->search->forget.progress == NULL;
-}
-
-static bool forgets_backward(const struct rules_case *c) {
-  return c->search->forget.kind != NULL && rules_goes_backward(c->search->forget.kind) &&
-         (c->asked & RULES_FORWARD);
-}
-
-static bool pilots_and_saves(const struct rules_case *c) {
-  return (c->asked & RULES_PILOT) && (c->asked & RULES_CHECKPOINT);
-}
-
-static bool pilots_and_checks(const struct rules_case *c) {
-  return (c->asked & RULES_PILOT) && (c->asked & RULES_CHECKED);
-}
-
-static bool undoes_forward(const struct rules_case *c) {
-  return (c->search->store.rebuild.variants & STORE_BACKWARD) && (c->asked & RULES_FORWARD);
-}
-
-static bool progress_without_use(const struct rules_case *c) {
-  return c->search->forget.progress != NULL &&
-         (c->search->forget.kind == NULL || !rules_by_progress(c->search->forget.kind));
-}
-
-static bool chains_without_use(const struct rules_case *c) {
-  const struct forget_kind *kind = c->search->forget.kind;
-  return c->search->forget.chain && (kind == NULL || !rules_drops(kind));
 }
 
 static bool never_moves(const struct rules_case *c) {
@@ -391,6 +337,27 @@ const struct rule rules[] = {
      "a checkpoint cannot save the partial answers to --queries", "leave out one of them",
      "--checkpoint FILE --queries FILE", "--checkpoint FILE", false},
 
+    {"components, part", components_of_a_part,
+     "--property sound, live and reversible, and --queries Liveness, need every marking and "
+     "every firing",
+     "leave out --reduce and --forget", "--property live --reduce por",
+     "--property reversible --max-states 5", false},
+    {"components, order", components_out_of_order,
+     "--property sound, live and reversible, and --queries Liveness, need markings to be "
+     "expanded in the order of their discovery, which --order {order} does not do",
+     "use --order {orders that number}", "--property live --order dfs",
+     "--property live --order bfs --max-states 5", false},
+    {"components, store", components_without_numbers,
+     "--property sound, live and reversible, and --queries Liveness, need an exact store that "
+     "numbers its states, and --store {store} may not",
+     "use --store {stores that number}, without --allow-lossy", "--property live --store tree",
+     "--property live --store collapse --max-states 5", false},
+    {"components, threads", components_in_partitions,
+     "--property sound, live and reversible, and --queries Liveness, need strongly connected "
+     "components, which are computed on one {thread|rank}",
+     "{use --threads 1 or auto|leave out --mpi}", "--property live --threads 2",
+     "--property live --threads auto --max-states 5", false},
+
     {"deadlocks", deadlocks_without_states,
      "--no-deadlock and --end-queues only have an effect when safety properties are checked",
      "add --property safety, or leave them out", "--ltl []<>x==0 --no-deadlock",
@@ -494,4 +461,4 @@ const struct rule rules[] = {
      "--threads 2 --forget cache", false},
     {0}};
 
-_Static_assert(sizeof rules / sizeof *rules <= 64, "a bit for each");
+_Static_assert(sizeof rules / sizeof *rules <= RULES_MOST, "a bit for each");

@@ -26,8 +26,11 @@ struct rule {
 /* Every rule, in the order in which they are looked at; ended by one without a name. */
 extern const struct rule rules[];
 
-/* The rules that are broken, a bit for each; there are at most 64. */
-uint64_t rules_all_broken(const struct rules_case *);
+/* A bit for each rule. */
+__extension__ typedef unsigned __int128 rules_set;
+enum { RULES_MOST = 128 };
+
+rules_set rules_all_broken(const struct rules_case *);
 
 /* The first one, or NULL. */
 const struct rule *rules_broken(const struct rules_case *);

@@ -1,10 +1,10 @@
 /* rules_ask.c - which rules of the table a search breaks. */
 #include "search/rules.h"
 
-uint64_t rules_all_broken(const struct rules_case *c) {
-  uint64_t broken = 0;
+rules_set rules_all_broken(const struct rules_case *c) {
+  rules_set broken = 0;
   for (uint32_t i = 0; rules[i].name != NULL; i++)
-    broken |= (uint64_t)rules[i].broken(c) << i;
+    broken |= (rules_set)rules[i].broken(c) << i;
   return broken;
 }
 

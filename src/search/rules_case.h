@@ -18,6 +18,7 @@ enum rules_asked {
   RULES_CHECKPOINT = 8,   /* written, or gone on from */
   RULES_CHECKED = 16,     /* the model's facts are checked meanwhile */
   RULES_FORMULAS = 32,    /* are answered meanwhile */
+  RULES_COMPONENTS = 64,  /* terminal components are judged */
   RULES_CYCLES = 128,     /* how cycles are looked for */
   RULES_STATES = 256,     /* it is known that nothing is asked of runs, */
   RULES_RUNS_ONLY = 512,  /* or that nothing is asked of states */

@@ -56,4 +56,18 @@ static inline bool fairness_and_reduces(const struct rules_case *c) {
          c->search->reduce.kind != NULL;
 }
 
+static inline bool components_of_a_part(const struct rules_case *c) {
+  return (c->asked & RULES_COMPONENTS) &&
+         (c->search->reduce.kind != NULL || c->search->forget.kind != NULL);
+}
+
+static inline bool components_out_of_order(const struct rules_case *c) {
+  return (c->asked & RULES_COMPONENTS) && !rules_is_numbered(c->search->order.kind);
+}
+
+static inline bool components_without_numbers(const struct rules_case *c) {
+  return (c->asked & RULES_COMPONENTS) &&
+         (!rules_numbers(c->search->store.kind) || c->search->store.allow_lossy);
+}
+
 #endif

@@ -63,4 +63,8 @@ static inline bool threads_and_chains(const struct rules_case *c) {
   return is_partitioned(c) && c->search->forget.chain;
 }
 
+static inline bool components_in_partitions(const struct rules_case *c) {
+  return is_partitioned(c) && (c->asked & RULES_COMPONENTS);
+}
+
 #endif

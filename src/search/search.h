@@ -46,7 +46,13 @@ enum search_error_kind {
   SEARCH_CLAIM,       /* a claim has come to its end, or a formula fails whatever follows */
   SEARCH_ACCEPTANCE,  /* a cycle with all marks */
   SEARCH_NONPROGRESS, /* the same of the claim that there is progress */
-  SEARCH_EXCLUSIVE /* a model error: a channel is used that another process claims for itself */
+  SEARCH_EXCLUSIVE,   /* a model error: a channel is used that another process claims for itself
+                       */
+  /* From here on the index is that of a flaw (enum ts_flaw). */
+  SEARCH_UNBOUNDED, /* the "cycle" of the trail leads to a larger marking */
+  SEARCH_UNSOUND,
+  SEARCH_NOT_LIVE,
+  SEARCH_NOT_REVERSIBLE
 };
 
 struct counters;
@@ -175,6 +181,18 @@ struct search_summary {
   bool (*merge)(void *visitor, const void *block);
 };
 
+/* What engine_terminal asks once all states are stored. A judgement is the index of a flaw
+ * (enum ts_flaw), or TS_NONE. */
+struct search_terminal {
+  void *context;
+  /* Each state of a terminal strongly connected component, and then the end of that. */
+  void (*add)(void *context, const uint8_t *state);
+  uint32_t (*judge)(void *context);
+  /* If these had no flaw: all states until it returns false, and then their end. */
+  bool (*survey)(void *context, const uint8_t *state);
+  uint32_t (*judge_all)(void *context);
+};
+
 #define SEARCH_MOST_PARTITIONS 65536u
 
 struct ranks;
@@ -217,6 +235,7 @@ struct search_options {
   bool (*visit)(void *visitor, const struct search_visited *);
   void *visitor;
   const struct search_summary *summary; /* takes the place of `visit` in a parallel search */
+  const struct search_terminal *terminal;
 };
 
 /* The figures, by what they are about. */
@@ -427,6 +446,8 @@ const char *search_grade_name(enum search_grade);         /* "alone" … */
 const char *search_error_name(enum search_error_kind); /* as in the JSON: "model-error" … */
 /* What it is called that a state violates the property. */
 enum search_error_kind search_property_error(const struct ts_property *);
+/* What a flaw is called, by its index. */
+enum search_error_kind search_flaw_error(uint32_t index);
 /* What it is called that an event has a fault. */
 enum search_error_kind search_fault_error(const struct ts_shape *, const struct ts_edge *);
 const char *search_limit_text(enum search_limit); /* "the memory budget was reached" … */

@@ -177,6 +177,17 @@ enum ts_merging {
   TS_MERGE_LEGACY /* of trail format 3 and checkpoint format 14: also merges atomic loops */
 };
 
+/* What is wrong with a net where no single state or event is at fault. An error of that kind
+ * has the index TS_FLAWS * node + flaw; ts_explain.flaw() puts it into words. */
+enum ts_flaw {
+  TS_UNBOUNDED,      /* node: a place that the last events of the trail fill forever */
+  TS_NO_COMPLETION,  /* no final marking can be reached after the trail */
+  TS_NEVER_FIRES,    /* node: a transition of the text; the trail is empty */
+  TS_NOT_LIVE,       /* node: the same, which cannot fire after the trail */
+  TS_NOT_REVERSIBLE, /* the initial marking cannot be reached after the trail */
+  TS_FLAWS = 8
+};
+
 struct ts_control;
 struct ts_explain;
 struct ts_facts;
@@ -226,7 +237,7 @@ struct ts_shape {
   /* The model is laid out for this many processes; 0: as it does by itself. An event that would
    * need more is the model error no_place - 1 (no_place 0: there is none such), and says
    * nothing about the model, only that it has to be laid out for more. */
-  uint32_t places, no_place;
+  uint32_t places, no_place; /* of a net, `places` is the bits of counters that were widened */
   uint32_t n_variables, n_slots, n_components, n_actions, n_properties, n_faults, n_truncations;
   uint32_t most_events;       /* bound on one state's events, or TS_NONE: none known */
   uint32_t most_predecessors; /* the same of events that lead to it; 0: none known */

@@ -267,7 +267,7 @@ def check_more_tokens_than_there_is_room_for(t):
     """By one event, into an empty place."""
     t.file("m.pnml", net(place("s", 1) + place("p") + place("z") + transition("t") + transition("u") + arc("s", "t") + arc("t", "s") +
                          arc("t", "p", 300) + arc("p", "u") + arc("u", "z")))
-    answer = t.check("m.pnml", "--property", "safety", status=1)
+    answer = t.check("m.pnml", "--property", "safety", "--token-bits", "8", status=1)
     assert answer["error"]["kind"] == "model-error" and answer["error"]["length"] == 1, answer["error"]
 
 
@@ -417,7 +417,7 @@ def check_nets_that_are_refused(t):
         net(place("p") + transition("t") + arc("p", "t", -3)): "'-3' is not a number of tokens",
         net(place("p") + arc("p", "x")): "there is no place or transition 'x'",
         net(place("p") + place("q") + arc("p", "q")): "from a place to another one",
-        net(place("p") + transition("t") + '<arc id="a" source="p" target="t" type="inhibitor"/>'): "'inhibitor' are not supported",
+        net(place("p") + transition("t") + '<arc id="a" source="p" target="t" type="wavy"/>'): "'wavy' are not supported",
         net(place("p", sort=use("S"))): "there is no sort 'S'",
         net(place("p", sort="<list/>")): "'list' is not supported",
         net("", '<namedsort id="A" name="A">' + use("A") + "</namedsort>"): "declared by itself",
@@ -484,7 +484,9 @@ def check_bounds_of_places(t):
     assert bits == {"p": 3, "q": 2}, bits
     assert t.check("m.pnml", "--property", "safety")["states"]["stored"] == 4
     t.file("m.pnml", GROWING)
-    done = t.run("check", "m.pnml", status=1)
+    done = t.run("check", "m.pnml", "--token-bits", "8", "--trail", "8.trail", status=1)
+    assert "place q is unbounded" in t.run("check", "m.pnml", status=1).stdout
+    assert "place q is unbounded" in t.run("trail", "m.pnml", "m.trail").stdout
     assert "where q has 255 tokens, and t puts 1 there" in done.stdout, done.stdout
     assert "place q would hold more than the 255 tokens" in done.stdout and "--token-bits 16" in done.stdout, done.stdout
     assert t.check("m.pnml", "--token-bits", "16", status=1)["error"]["length"] == 65536
@@ -670,6 +672,32 @@ def check_formulas_that_are_refused(t):
     t.error("check", "m.pnml", "--queries", "OneSafe", "--reduce", "edge-lean", says="--queries needs")
     t.file("m.dve", "process P { state a; init a; } system async;")
     t.error("check", "m.dve", "--queries", "OneSafe", says="is for Petri nets")
+
+
+def check_counters_are_widened(t):
+    t.file("m.pnml", net(place("q") + transition("t") + arc("t", "q", 300) +
+                         arc("q", "t", 70000).replace("<arc ", '<arc type="inhibitor" ')))
+    for words in ([], ["--threads", "2"], ["--forget", "pseudo-root:pilot"], ["--keep-going"]):
+        assert t.check("m.pnml", *words)["states"]["reached"] == 235, words
+    t.run("check", "m.pnml", "--ltl", "<> q > 70000")
+    assert "STATES 235" in t.run("check", "m.pnml", "--queries", "StateSpace").stdout
+    t.run("check", "m.pnml", "--property", "deadlock", status=1)
+    assert "needs fewer than 70000 tokens in q" in t.run("trail", "m.pnml", "m.trail").stdout
+    t.file("m.pnml", GROWING)
+    assert t.check("m.pnml", "--ltl", "[] p == 1", status=1)["error"]["kind"] == "unbounded"
+    t.run("trail", "m.pnml", "m.trail")
+
+
+def check_what_editors_save(t):
+    t.file("m.pnml", COUNTER.replace('id="t"', 'id="t" guard="x" odd="1"'))
+    assert "--underlying-net" in t.run("check", "m.pnml", status=3).stdout
+    assert "unknown attribute 'odd'" in t.run("check", "m.pnml", "--underlying-net").stderr
+    t.file("m.pnml", net(place("p", "Default,1,Red,2") + transition("t") + arc("p", "t", "Default,0,Red,1")))
+    assert t.check("m.pnml", "--invariant", "p<Default> == 1")["states"]["stored"] == 3
+    t.file("m.pnml", COUNTER.replace('id="q"', 'id="q" name="p"'))
+    t.error("check", "m.pnml", "--invariant", "p == 1", says="ambiguous")
+    t.run("check", "m.pnml", "--ltl", "[] (id(p) + id(q) == 1 && fireable(id(t)) == id(p))")
+    t.error("check", t.file("m.lola", "PLACE p;"), says="export it as PNML")
 
 
 def check_what_transitions_lack(t):

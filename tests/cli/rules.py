@@ -61,7 +61,7 @@ def main():
             model = "m.pml" if "--no-deadlock" in refused else "m.dve"  # where deadlocks are errors
             if "--allow-c" in refused:
                 model = "c.pml"
-            if "--token-bits" in refused:
+            if "--token-bits" in refused or "--property live" in refused:
                 model = source.resolve() / "models/philosophers.pnml"
             done = run(cairn, "check", *refused.split(), model, cwd=folder)
             check(done.returncode == 2 and done.stderr == f"error: {sentence}\n",

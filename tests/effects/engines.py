@@ -123,6 +123,7 @@ CASES = {
     "--cycles": (["--cycles", "owcty"], [], MODEL),
     "--fairness": (["--fairness", "weak"], [], STARVES),
     "--queries": (["--queries", "OneSafe"], [], MODEL),
+    "--underlying-net": (["--underlying-net"], [], MODEL),
     "--token-bits": (["--token-bits", "16"], [], MODEL),
 }
 UNSEEN = {"--seed": "no figure of an exact store shows its hash function", "--self-check": "says something of wrong facts only",

@@ -93,6 +93,8 @@ CASES = [
     (["--warn", "spin"], [], {"dve": DVE, "pnml": NET, "c": C}), (["--fairness", "weak"], RUNS, MODELS), (["--cycles", "scc"], RUNS, MODELS),
     (["--check", "merge"], SAFETY, MODELS), (["--check", "dead"], SAFETY, MODELS), (["--check", "independence"], SAFETY, MODELS),
     (["--queries", "OneSafe"], [], MODELS), (["--token-bits", "16"], LESS, MODELS), (SWEEP, SAFETY + LESS, MODELS),
+    (["--underlying-net"], [], {**MODELS, "pnml": NET.replace('id="t"', 'id="t" guard="x"')}),
+    *((["--property", name], [], {**MODELS, "pnml": STUCK["pnml"]}) for name in ("sound", "live", "reversible")),
     (["--order", "best:x"], SAFETY + LESS, MODELS),
 ]
 SEARCHES = """--plan --plan-after --junit --order --action-order --store --forget --max-visits --allow-lossy --move-after --runs --threads --mpi --keep-going --memory --time --checkpoint --resume

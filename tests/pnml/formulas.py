@@ -5,7 +5,7 @@
 
 Every net of reference/mcc-oracle.tsv whose number of markings is known and at most --most:
 all its files of formulas and all questions that have a name, each file in one search.
-Formulas whose verdict is not known ("?") are left out, and so is Liveness. At most one
+Formulas whose verdict is not known ("?") are left out. At most one
 LTL formula in a hundred may go unanswered. The folder is CAIRN_SHARED (default
 ../shared beside the sources); without it everything is skipped, and says so.
 """
@@ -18,7 +18,7 @@ sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 from counts import wanted  # noqa: E402
 from reference import SHARED, arguments, read_table  # noqa: E402
 
-NAMED = ("ReachabilityDeadlock", "OneSafe", "QuasiLiveness", "StableMarking")
+NAMED = ("ReachabilityDeadlock", "OneSafe", "QuasiLiveness", "StableMarking", "Liveness")
 
 
 def run(args, instance, path, examination, verdicts):
@@ -56,7 +56,7 @@ def plan(args):
     runs = {}
     for row in read_table("mcc-oracle.tsv"):
         n, file = states.get(row["instance"], (None, None))
-        if n is None or n > args.most or row["verdict"] == "?" or row["examination"] == "Liveness":
+        if n is None or n > args.most or row["verdict"] == "?":
             continue
         if args.nets and not any(name in row["instance"] for name in args.nets):
             continue

@@ -18,7 +18,9 @@ static const struct {
     {OPTION_SPIN, 0, LANGUAGE_SPIN, false},
     {OPTION_ALLOW_C, 0, LANGUAGE_SPIN, true},
     {OPTION_TOKEN_BITS, 0, LANGUAGE_TOKENS, false},
-    {OPTION_PROPERTY, OPTIONS_ONE_SAFE | OPTIONS_BOUNDED, LANGUAGE_TOKENS, false},
+    {OPTION_PROPERTY, OPTIONS_ONE_SAFE | OPTIONS_BOUNDED | OPTIONS_TERMINAL, LANGUAGE_TOKENS,
+     false},
+    {OPTION_UNDERLYING_NET, 0, LANGUAGE_TOKENS, false},
     {OPTION_CHECK, 1 << OPTIONS_MERGE | 1 << OPTIONS_DEAD, LANGUAGE_STATEMENTS, false},
     {OPTION_WARN, OPTIONS_TRUNCATION, LANGUAGE_STATEMENTS, true},
     {OPTION_WARN, OPTIONS_WARN_SPIN | OPTIONS_WARN_NO_SPIN, LANGUAGE_SPIN, true},
@@ -64,6 +66,13 @@ static const char *why_uncontrolled(const struct ir_model *m) {
 }
 
 static void heed_control(const struct loaded *l) {
+  const struct net_model *net = l->ts == NULL ? NULL : net_model_if(l->ts);
+  if (net != NULL && net->net->has_priorities && l->names_choosing)
+    fputs("warning: --reduce por has no effect in this model: it has priorities\n",
+          l->o->messages);
+  if (net != NULL && net->net->unmodelled == NULL && l->o->value[OPTION_UNDERLYING_NET].given)
+    fputs("warning: --underlying-net has no effect: Cairn models all of this net\n",
+          l->o->messages);
   const struct ir_model *m = l->model;
   if (m == NULL || m->embedded != NULL || !l->names_choosing)
     return;

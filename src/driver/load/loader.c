@@ -12,6 +12,7 @@
 #include "base/machine.h"
 #include "base/phase.h"
 #include "base/terminal.h"
+#include "lang/pnml/dialects.h"
 #include "report/diagnostics.h"
 #include "report/number.h"
 #include "report/style.h"
@@ -172,6 +173,11 @@ static bool read_source(struct loaded *l) {
   if (l->source == NULL)
     return loaded_fail(l, clock_stop_requested() ? 3 : 2, "%s: %s", l->path, why);
   l->language = language_of_file(l->path);
+  const char *format = l->language == NULL ? dialect_other_format(l->source) : NULL;
+  if (format != NULL)
+    return loaded_fail(
+        l, 2, "%s is a net in the format of %s, which Cairn does not read: export it as PNML",
+        l->path, format);
   if (l->language == NULL)
     l->language = language_of_text(l->source);
   if (l->language == NULL && strcmp(l->path, "-") == 0)
@@ -196,6 +202,8 @@ static bool open_all(struct loaded *l, const char *const *invariant, uint32_t n)
     question[i].source = source_make(l->arena, i < n ? "--invariant" : "expression", text,
                                      (uint32_t)strlen(text));
   }
+  if (l->places > 0 && !l->o->value[OPTION_TOKEN_BITS].given && l->how.token_bits == 8)
+    l->how.widened = l->places > 16 ? 32 : 16;
   l->ts = l->language->open(l->arena, l->diag, l->source, &l->how, question, all);
   return l->ts != NULL;
 }
@@ -318,12 +326,32 @@ bool loaded_copy(struct loaded *l, const struct loaded *original, bool ignores_d
   return fine || loaded_fail(l, 3, "%s: a file that it includes no longer exists", l->path);
 }
 
+bool loaded_widen(struct loaded *l, const struct loaded *original, uint32_t bits) {
+  const char *why = NULL;
+  jmp_buf at;
+  *l = *original;
+  l->is_silent = true;
+  l->parse_seconds = 0;
+  l->arena = arena_inside(original->arena);
+  jmp_buf *const before = arena_guard(original->arena, &at);
+  if (setjmp(at) != 0) {
+    arena_guard(original->arena, before);
+    return loaded_spent(l);
+  }
+  struct net_model *wide = net_widen(loaded_net(original), bits, &why);
+  arena_guard(original->arena, before);
+  l->ts = wide == NULL ? NULL : &wide->ts;
+  return wide != NULL || loaded_fail(l, 3, "with counters of %u bits, %s", bits, why);
+}
+
 void loaded_close_copy(struct loaded *l) {
   native_close(l->native);
   arena_close(l->arena);
 }
 
 const char *loaded_why_forward(const struct loaded *l) {
+  if (loaded_net(l) != NULL && net_why_forward(loaded_net(l)->net) != NULL)
+    return net_why_forward(loaded_net(l)->net);
   return l->native != NULL ? native_unable(l->native)
                            : "models of this language only go forward";
 }
@@ -392,11 +420,11 @@ void loaded_close(struct loaded *l) {
     budget_close(l->budget);
 }
 
-/* Bounds of nets are invariants, so that trails have them. */
+/* Bounds and proper completion of nets are invariants, so that trails have them. */
 const char *const *loaded_invariants(struct loaded *l, const struct options *o, uint32_t *n) {
   uint32_t given = 0;
   const char **text = texts(l, o, OPTION_INVARIANT, &given);
-  const char **list = ARENA_ARRAY(l->arena, given + 2, const char *);
+  const char **list = ARENA_ARRAY(l->arena, given + 3, const char *);
   for (*n = 0; *n < given; (*n)++)
     list[*n] = text[*n];
   if ((o->value[OPTION_PROPERTY].number & OPTIONS_ONE_SAFE) != 0)
@@ -404,5 +432,7 @@ const char *const *loaded_invariants(struct loaded *l, const struct options *o, 
   if ((o->value[OPTION_PROPERTY].number & OPTIONS_BOUNDED) != 0)
     list[(*n)++] = arena_printf(l->arena, "bounded(%llu)",
                                 (unsigned long long)o->value[OPTION_PROPERTY].size);
+  if ((o->value[OPTION_PROPERTY].number & OPTIONS_SOUND) != 0)
+    list[(*n)++] = LANGUAGE_PROPER;
   return list;
 }

@@ -19,6 +19,9 @@ void loaded_close(struct loaded *);
  * in another way. The copy has an arena inside the original's, and shares its budget: close it
  * with loaded_close_copy(), also after a failure. */
 bool loaded_copy(struct loaded *copy, const struct loaded *original, bool ignores_deadline);
+/* The same for a net, with counters of so many bits. Its tables stay in the original's arena.
+ */
+bool loaded_widen(struct loaded *copy, const struct loaded *original, uint32_t bits);
 void loaded_close_copy(struct loaded *);
 
 /* Whether the model is compiled from a checked one; else its language made it run. */

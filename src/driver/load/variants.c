@@ -12,6 +12,8 @@ void variants_open(struct variants *v, struct loaded *l) {
 
 static bool compile(struct variants *v, struct variant *variant) {
   struct loaded *l = &variant->copy;
+  if (!loaded_is_compiled(v->first.loaded))
+    return loaded_widen(l, v->first.loaded, variant->key.places);
   if (!loaded_copy(l, v->first.loaded, v->has_answer))
     return false;
   l->reductions = variant->key.reductions;
@@ -67,6 +69,9 @@ struct variant *variants_take(struct variants *v, struct variant_key key,
   struct variant *variant = &v->first;
   while (loaded_is_compiled(v->first.loaded) && variant != NULL &&
          !has_key(variant, key, assumed))
+    variant = variant->next;
+  while (loaded_net(v->first.loaded) != NULL && variant != NULL &&
+         variant->key.places != key.places)
     variant = variant->next;
   if (variant == NULL)
     variant = add(v, key, assumed);

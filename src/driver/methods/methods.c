@@ -242,6 +242,11 @@ uint32_t methods_threads(const struct options *o) {
   return n > 1 && !o->value[OPTION_RESUME].given ? (uint32_t)n : 0;
 }
 
+bool methods_need_components(const struct options *o) {
+  return (o->value[OPTION_PROPERTY].number & OPTIONS_TERMINAL) != 0 ||
+         options_gives(o, OPTION_QUERIES, "Liveness");
+}
+
 /* What the rules look at beside the options of the search. */
 static unsigned asked(const struct options *o) {
   const unsigned runs = RULES_RUNS | (methods_threads(o) > 0 ? RULES_SWARM : 0u);
@@ -252,6 +257,7 @@ static unsigned asked(const struct options *o) {
          (o->value[OPTION_NO_PARENTS].given ? RULES_NO_PARENTS : 0u) |
          (either(o, OPTION_CHECKPOINT, OPTION_RESUME) ? RULES_CHECKPOINT : 0u) |
          (either(o, OPTION_SELF_CHECK, OPTION_CHECK) ? RULES_CHECKED : 0u) |
+         (methods_need_components(o) ? RULES_COMPONENTS : 0u) |
          (o->value[OPTION_QUERIES].given ? RULES_FORMULAS : 0u) |
          (either(o, OPTION_LTL, OPTION_CLAIM) ? RULES_NAMED : 0u) |
          (o->value[OPTION_NO_DEADLOCK].given ||

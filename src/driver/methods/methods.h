@@ -55,4 +55,7 @@ void methods_judge(struct arena *, int argc, char **argv, struct methods_judged 
 const char *methods_measure(struct methods *, const struct options *, struct loaded *,
                             const struct ts *, struct search_options *);
 
+/* True if the safety search has to judge the terminal components of a net. */
+bool methods_need_components(const struct options *);
+
 #endif

@@ -189,7 +189,7 @@ void reducing_choose_kind(struct search_options *search, const struct rules_case
                           const struct reduction_kind *kind) {
   struct search_reduce_options *reduce = &search->reduce;
   reduce->kind = NULL;
-  const uint64_t before = rules_all_broken(judged);
+  const rules_set before = rules_all_broken(judged);
   reduce->kind = kind;
   if (rules_all_broken(judged) & ~before)
     reduce->kind = NULL;
@@ -198,7 +198,7 @@ void reducing_choose_kind(struct search_options *search, const struct rules_case
 /* The same of what is done to the model before the search. */
 static void choose_of_model(struct loaded *l, struct rules_case *judged, unsigned reduction,
                             unsigned asked) {
-  const uint64_t before = rules_all_broken(judged);
+  const rules_set before = rules_all_broken(judged);
   const unsigned old = judged->asked;
   judged->asked |= asked | (l->checked & reduction ? RULES_DOUBTED : 0u);
   if (rules_all_broken(judged) & ~before)
@@ -215,7 +215,7 @@ void reducing_choose(struct loaded *l, struct search_options *search,
     choose_of_model(l, judged, IR_MERGE, RULES_MERGED);
   choose_of_model(l, judged, IR_DEAD, 0);
   l->merges_unless_counted = !merges && (l->reductions & IR_MERGE);
-  const uint64_t before = rules_all_broken(judged);
+  const rules_set before = rules_all_broken(judged);
   const bool chains = search->forget.chain;
   search->forget.chain = true;
   search->forget.chain = chains || (rules_all_broken(judged) & ~before) == 0;

@@ -28,6 +28,7 @@ static void print_counterexample(const struct loaded *l, const struct outcome *o
   fputc('\n', out);
   steps.n_events = trail->n_events;
   steps.n_cycle = trail->n_cycle;
+  steps.grows = outcome->result->error.kind == SEARCH_UNBOUNDED;
   search_replay(outcome->replayed, trail, l->budget, steps_replay, &steps);
   if (outcome->why != NULL)
     why_print(outcome->why, &steps);

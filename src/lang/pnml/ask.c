@@ -1,6 +1,8 @@
 /* ask.c - the same: names to terms. */
 #include "lang/pnml/ask.h"
 
+#include <string.h>
+
 static void add_names(struct names *names, const struct net_group *group, uint32_t n) {
   for (uint32_t i = 0; i < n; i++)
     names_add(names, group[i].id, i);
@@ -20,6 +22,18 @@ void ask_open(struct ask *a, const struct net *net, struct diag *diag) {
     names_add(&a->dropped, net->dropped[i].name, i);
   for (uint32_t i = 0; i < net->n_transitions; i++)
     names_add(&a->transition, net->transition[i].name, i);
+}
+
+bool ask_is_shared(const struct ask *a, bool is_place, const char *name) {
+  const struct net_group *group = is_place ? a->net->place_group : a->net->transition_group;
+  const uint32_t n = is_place ? a->net->n_place_groups : a->net->n_transition_groups;
+  const uint32_t first = names_find(is_place ? &a->place_group : &a->transition_group, name);
+  if (first == NAMES_NONE || strcmp(group[first].id, name) == 0)
+    return false;
+  for (uint32_t i = first + 1; i < n; i++)
+    if (strcmp(group[i].name, name) == 0)
+      return true;
+  return false;
 }
 
 static struct net_term *make(struct ask *a, enum net_term_kind kind) {

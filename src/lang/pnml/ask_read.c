@@ -8,6 +8,7 @@
  *   product = unary { "*" unary }
  *   unary   = "-" unary | integer | "true" | "false" | "(" or ")" | place
  *           | "fireable" "(" transition ")" | "bounded" "(" integer ")"
+ *   place, transition = name | "id" "(" name ")"
  *
  * A name with a colour looks like a comparison: "eat<3>". It is read as a name if what
  * is there up to the ">", without blanks, is the name of a place or transition, or can be
@@ -133,30 +134,93 @@ static const struct net_term *wrong_name(struct parse *p, const char *from, cons
   return NULL;
 }
 
+static const char *as_typed(struct parse *p, const char *id) {
+  const char *at = id;
+  while (is_of_name(*at))
+    at++;
+  return *at == '\0'
+             ? id
+             : arena_printf(p->ask->arena, strchr(id, '"') == NULL ? "\"%s\"" : "'%s'", id);
+}
+
+/* The one node that a word means, or NAMES_NONE; if there are several, after an error. */
+static uint32_t only_node(struct parse *p, const char *from, const char *word, bool by_id,
+                          bool is_place) {
+  enum { SHOWN = 8 };
+  const struct net *net = p->ask->net;
+  const struct net_group *group = is_place ? net->place_group : net->transition_group;
+  uint32_t found[SHOWN], n = 0;
+  for (uint32_t i = 0; i < (is_place ? net->n_place_groups : net->n_transition_groups); i++)
+    if (n < SHOWN &&
+        (strcmp(group[i].id, word) == 0 || (!by_id && strcmp(group[i].name, word) == 0)))
+      found[n++] = i;
+  if (n < 2)
+    return n == 0 ? NAMES_NONE : found[0];
+  fail(p, from,
+       arena_printf(p->ask->arena, "'%s' is ambiguous: it is the name or id of several %s",
+                    word, is_place ? "places" : "transitions"));
+  for (uint32_t i = 0; i < n; i++)
+    diag_hint(p->ask->diag, "write id(%s) for the one named '%s' in line %u",
+              as_typed(p, group[found[i]].id), group[found[i]].name,
+              group[found[i]].where.line);
+  return NAMES_NONE;
+}
+
+/* Its tokens, or whether it is enabled. */
+static const struct net_term *node_named(struct parse *p, const char *from, const char *name,
+                                         bool by_id, bool is_place) {
+  const struct net *net = p->ask->net;
+  const struct net_group *group = is_place ? net->place_group : net->transition_group;
+  const char *colour = strchr(name, '<'), *key = NULL;
+  uint32_t i = only_node(p, from, name, by_id, is_place);
+  if (i != NAMES_NONE)
+    key = group[i].id;
+  else if (colour != NULL && diag_errors(p->ask->diag) == 0 &&
+           (i = only_node(p, from, name_to(p, name, colour), by_id, is_place)) != NAMES_NONE)
+    key = arena_printf(p->ask->arena, "%s%s",
+                       (is_place ? net->places_by_id : net->transitions_by_id) ? group[i].id
+                                                                               : group[i].name,
+                       colour);
+  const struct net_term *term =
+      key == NULL ? NULL : (is_place ? ask_tokens : ask_fireable)(p->ask, key);
+  if (term != NULL || diag_errors(p->ask->diag) > 0)
+    return term;
+  if (by_id && key == NULL)
+    return fail(p, from,
+                arena_printf(p->ask->arena, "no %s has the id '%s'",
+                             is_place ? "place" : "transition", name));
+  return wrong_name(p, from, is_place ? "place" : "transition", name, group,
+                    is_place ? net->n_place_groups : net->n_transition_groups);
+}
+
+/* NULL if there is none. */
+static const char *read_reference(struct parse *p, bool *by_id) {
+  const char *from = p->at;
+  *by_id = take(p, "id") && take(p, "(");
+  if (!*by_id)
+    p->at = from;
+  const char *name = read_name(p);
+  return !*by_id || take(p, ")") ? name : NULL;
+}
+
 static const struct net_term *read_place(struct parse *p) {
   const char *from = p->at;
-  const char *name = read_name(p);
+  bool by_id = false;
+  const char *name = read_reference(p, &by_id);
   if (name == NULL)
     return fail(p, from,
                 p->at == p->end ? "something is missing at the end"
                                 : "a place, a number or '(' is expected here");
-  const struct net_term *term = ask_tokens(p->ask, name);
-  const struct net *net = p->ask->net;
-  return term != NULL
-             ? term
-             : wrong_name(p, from, "place", name, net->place_group, net->n_place_groups);
+  return node_named(p, from, name, by_id, true);
 }
 
 static const struct net_term *read_fireable(struct parse *p) {
   const char *from = p->at;
-  const char *name = take(p, "(") ? read_name(p) : NULL;
+  bool by_id = false;
+  const char *name = take(p, "(") ? read_reference(p, &by_id) : NULL;
   if (name == NULL || !take(p, ")"))
     return fail(p, from, "'fireable' is followed by a transition in parentheses");
-  const struct net_term *term = ask_fireable(p->ask, name);
-  const struct net *net = p->ask->net;
-  return term != NULL ? term
-                      : wrong_name(p, from, "transition", name, net->transition_group,
-                                   net->n_transition_groups);
+  return node_named(p, from, name, by_id, false);
 }
 
 /* ---- expressions ---------------------------------------------------------------------------

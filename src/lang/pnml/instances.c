@@ -6,6 +6,7 @@
 #include "lang/pnml/instances.h"
 
 #include "lang/pnml/names.h"
+#include "lang/pnml/special.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -249,6 +250,7 @@ static bool make_places(struct instances *b, struct colours *c, struct net *net,
   if (c->all.n > 1)
     qsort_r(order, c->all.n, sizeof *order, by_place, c);
   net->n_places = c->all.n;
+  net->places_by_id = !by_name;
   net->place = ARENA_ARRAY(arena, c->all.n, struct net_place);
   for (uint32_t i = 0; i < c->all.n; i++) {
     const struct colour *colour = &c->all.at[order[i]];
@@ -259,7 +261,8 @@ static bool make_places(struct instances *b, struct colours *c, struct net *net,
     net->place[i] = (struct net_place){
         .name = place_name(b, by_name ? place->name : place->id, place->sort, colour->cell),
         .group = colour->place,
-        .initial = (uint32_t)colour->initial};
+        .initial = (uint32_t)colour->initial,
+        .capacity = place->capacity};
   }
   return fine;
 }
@@ -301,13 +304,15 @@ static bool make_arcs(struct instances *b, struct net *net, bool out, const uint
 static void make_transitions(struct instances *b, struct net *net) {
   bool by_name = transition_names_differ(b->net);
   net->n_transitions = b->instance.n;
+  net->transitions_by_id = !by_name;
   net->transition = ARENA_ARRAY(b->net->arena, b->instance.n, struct net_transition);
   for (uint32_t i = 0; i < b->instance.n; i++) {
     const struct instances_instance *instance = &b->instance.at[i];
     const struct symmetric_transition *t = &b->net->transition[instance->transition];
     net->transition[i] =
         (struct net_transition){.name = transition_name(b, by_name ? t->name : t->id, instance),
-                                .group = instance->transition};
+                                .group = instance->transition,
+                                .rank = t->rank};
   }
 }
 
@@ -335,6 +340,18 @@ static void make_groups(struct instances *b, struct net *net) {
   }
 }
 
+/* By place of the text: the colour of those with special arcs, which may never get a token. */
+static uint32_t *special_colours(const struct instances *b, struct colours *c) {
+  const uint32_t none[1] = {0};
+  uint32_t *colour = ARENA_ARRAY(b->net->arena, b->net->n_places, uint32_t);
+  for (uint32_t t = 0; t < b->net->n_transitions; t++)
+    for (uint32_t k = 0; k < b->net->transition[t].special.n; k++) {
+      const uint32_t place = b->net->transition[t].special.at[k].place;
+      colour[place] = colours_number(c, place, none);
+    }
+  return colour;
+}
+
 struct net *instances_net(struct instances *b, struct colours *c) {
   struct arena *arena = b->net->arena;
   if (b->failed) {
@@ -346,6 +363,7 @@ struct net *instances_net(struct instances *b, struct colours *c) {
   struct net *net = ARENA_NEW(arena, struct net);
   net->arena = arena;
   net->name = b->net->name;
+  uint32_t *special = special_colours(b, c);
   uint32_t *number = ARENA_ARRAY(arena, c->all.n, uint32_t);
   bool fine = make_places(b, c, net, number);
   if (b->instance.n > 1)
@@ -354,5 +372,13 @@ struct net *instances_net(struct instances *b, struct colours *c) {
   fine = make_arcs(b, net, false, number) && fine;
   fine = make_arcs(b, net, true, number) && fine;
   make_groups(b, net);
+  for (uint32_t i = 0; i < b->net->n_places && c->all.n > 0; i++)
+    special[i] = number[special[i]];
+  special_add(net, b->net, special);
+  net->n_finals = b->net->final.n;
+  net->final = b->net->final.at;
+  net->unmodelled = b->net->unmodelled;
+  if (net->unmodelled != NULL)
+    net->unmodelled_at = place_of(b->net->unmodelled_at);
   return fine ? net : NULL;
 }

@@ -4,9 +4,11 @@
 #include "lang/pnml/ask.h"
 #include "lang/pnml/claims.h"
 #include "lang/pnml/unfold.h"
+#include "lang/pnml/workflow.h"
 #include "net/model.h"
 
 #include <ctype.h>
+#include <string.h>
 #include <xxhash.h>
 
 /* Nobody else's models begin with "<". */
@@ -27,6 +29,20 @@ static uint64_t hash_of(const struct source *source, const struct language_quest
   return hash;
 }
 
+static bool is_proper(const char *text) {
+  return strcmp(text, LANGUAGE_PROPER) == 0;
+}
+
+static bool is_workflow(const struct language_options *how,
+                        const struct language_question *question, uint32_t n) {
+  bool found = false;
+  for (uint32_t i = 0; i < n; i++)
+    found = found || is_proper(question[i].source->text);
+  for (uint32_t i = 0; how != NULL && i < how->n_asked; i++)
+    found = found || is_proper(how->asked[i]);
+  return found;
+}
+
 static void read_questions(struct ask *ask, struct net_options *options,
                            const struct language_question *question, uint32_t n) {
   const struct net *net = ask->net;
@@ -34,7 +50,8 @@ static void read_questions(struct ask *ask, struct net_options *options,
   struct net_measure *measure = ARENA_ARRAY(net->arena, n, struct net_measure);
   for (uint32_t i = 0; i < n && diag_errors(ask->diag) == 0; i++) {
     const struct source *text = question[i].source;
-    const struct net_term *term = ask_read(ask, text);
+    static const struct net_term proper = {.kind = NET_PROPER};
+    const struct net_term *term = is_proper(text->text) ? &proper : ask_read(ask, text);
     if (question[i].is_measure)
       measure[options->n_measures++] = (struct net_measure){text->text, term};
     else
@@ -48,13 +65,18 @@ static struct ts *pnml_open(struct arena *arena, struct diag *diag, const struct
                             const struct language_options *how,
                             const struct language_question *question, uint32_t n) {
   struct symmetric_net *written = symmetric_read(arena, diag, source);
-  struct net *net = written == NULL ? NULL : unfold(written, diag);
+  if (written == NULL || !workflow_complete(written, is_workflow(how, question, n), diag))
+    return NULL;
+  struct net *net = unfold(written, diag);
   if (net == NULL)
     return NULL;
   struct net_options options = {.counter_bits = how == NULL ? 0 : how->token_bits,
                                 .backward = how != NULL && how->backward};
   net_trim(net);
-  net->hash = hash_of(source, question, n, options.counter_bits);
+  net->hash = hash_of(source, question, n, options.counter_bits + written->is_revised);
+  options.is_widened = how != NULL && how->widened > 0;
+  if (options.is_widened)
+    options.counter_bits = how->widened;
   struct ask ask;
   ask_open(&ask, net, diag);
   read_questions(&ask, &options, question, n);

@@ -54,6 +54,8 @@ static const struct net_term *read_names(struct queries *q, const struct xml_nod
   for (const struct xml_node *at = node->child; at != NULL; at = at->next) {
     if (!xml_is(at, child))
       return fail(q, at, "'%s' is not expected here", at->name);
+    if (ask_is_shared(&q->ask, join == NET_ADD, at->text))
+      return fail(q, at, "the name '%s' is ambiguous: write the id of the node", at->text);
     const struct net_term *one =
         join == NET_ADD ? ask_tokens(&q->ask, at->text) : ask_fireable(&q->ask, at->text);
     if (one == NULL)
@@ -373,7 +375,17 @@ bool queries_named(struct queries_list *list, const struct net *net, const char 
   } known[] = {{"ReachabilityDeadlock", NET_POSSIBLE},
                {"OneSafe", NET_ONE_SAFE},
                {"QuasiLiveness", NET_QUASI_LIVE},
-               {"StableMarking", NET_STABLE}};
+               {"StableMarking", NET_STABLE},
+               {"Liveness", NET_LIVE}};
+  static const char *const figures[NET_FIGURES] = {
+      "STATE_SPACE STATES", "STATE_SPACE TRANSITIONS", "STATE_SPACE MAX_TOKEN_IN_PLACE",
+      "STATE_SPACE MAX_TOKEN_PER_MARKING"};
+  if (strcmp(name, "StateSpace") == 0) {
+    for (enum net_figure i = 0; i < NET_FIGURES; i++)
+      *ARENA_PUSH(net->arena, list) =
+          (struct net_query){.id = figures[i], .kind = NET_FIGURE, .figure = i};
+    return true;
+  }
   for (size_t i = 0; i < sizeof known / sizeof *known; i++) {
     if (strcmp(name, known[i].name) != 0)
       continue;

@@ -17,7 +17,7 @@ struct queries_list {
 bool queries_read(struct queries_list *, const struct net *, struct diag *,
                   const struct source *);
 /* A question that has a name in place of a file: ReachabilityDeadlock, OneSafe,
- * QuasiLiveness, StableMarking. False: there is none of this name. */
+ * QuasiLiveness, StableMarking, Liveness, StateSpace. False: there is none of this name. */
 bool queries_named(struct queries_list *, const struct net *, const char *name);
 
 #endif

@@ -5,10 +5,9 @@
  * first; then references are followed, and only then arcs are read, whose inscriptions
  * need the sorts of their places.
  *
- * Two dialects are taken as well, since tools write them: attributes in place of the
- * elements name, initialMarking and inscription, and arcs called inputArc and outputArc.
+ * How editors spell things is in dialects.c.
  */
-#include "lang/pnml/reader.h"
+#include "lang/pnml/labels.h"
 
 #include <string.h>
 
@@ -34,7 +33,10 @@ struct pages {
   struct {
     const struct xml_node **at;
     uint32_t n, capacity;
-  } arc;
+  } arc, finals;
+  struct labels labels;
+  struct net_arc *final; /* the final marking that places give themselves, */
+  uint32_t n_final;      /* in so many of them */
   struct symmetric_net *net;
 };
 
@@ -65,27 +67,19 @@ static void gather_declarations(struct pages *p, const struct xml_node *declarat
 }
 
 static void gather(struct pages *p, const struct xml_node *page) {
-  static const char *const known[] = {"name", "type", "text", "labels"};
   for (const struct xml_node *at = page->child; at != NULL; at = at->next) {
-    if (xml_is(at, "page"))
+    const struct dialect *row = dialect_find(IN_NET, at->name);
+    const enum dialect_meaning meaning = row == NULL ? MEANS_NOTHING : row->meaning;
+    const enum node_kind kind = meaning == MEANS_PLACE ? NODE_PLACE : NODE_TRANSITION;
+    if (meaning == MEANS_PAGE)
       gather(p, at);
-    else if (xml_is(at, "place"))
-      gather_node(p, at, NODE_PLACE, true);
-    else if (xml_is(at, "transition"))
-      gather_node(p, at, NODE_TRANSITION, false);
-    else if (xml_is(at, "referencePlace"))
-      gather_node(p, at, NODE_REFERENCE, true);
-    else if (xml_is(at, "referenceTransition"))
-      gather_node(p, at, NODE_REFERENCE, false);
-    else if (xml_is(at, "arc") || xml_is(at, "inputArc") || xml_is(at, "outputArc"))
+    else if (meaning == MEANS_PLACE || meaning == MEANS_TRANSITION)
+      gather_node(p, at, row->inside == IN_REFERENCE ? NODE_REFERENCE : kind,
+                  kind == NODE_PLACE);
+    else if (meaning == MEANS_ARC)
       *ARENA_PUSH(p->reader.arena, &p->arc) = at;
-    else if (!xml_is(at, "declaration")) {
-      bool fine = false;
-      for (size_t i = 0; i < sizeof known / sizeof *known; i++)
-        fine = fine || xml_is(at, known[i]);
-      if (!fine)
-        reader_fail(&p->reader, at, "'%s' is not supported in a net", at->name);
-    }
+    else if (meaning == MEANS_FINALS)
+      *ARENA_PUSH(p->reader.arena, &p->finals) = at;
   }
 }
 
@@ -151,10 +145,8 @@ static const char *without_control(struct pages *p, const char *name) {
 }
 
 static const char *name_of(struct pages *p, const struct xml_node *element) {
-  const struct xml_node *text = xml_child(xml_child(element, "name"), "text");
-  const char *name = text != NULL ? text->text : xml_attribute(element, "name");
-  return without_control(p,
-                         name == NULL || *name == '\0' ? xml_attribute(element, "id") : name);
+  const char *name = labels_find(element, IN_PLACE, MEANS_NAME).text;
+  return without_control(p, name == NULL ? xml_attribute(element, "id") : name);
 }
 
 /* The first element in the structure of a label; NULL: there is no such label. */
@@ -170,29 +162,40 @@ static const struct xml_node *structure(struct pages *p, const struct xml_node *
   return inside == NULL ? NULL : inside->child;
 }
 
-/* A number in <text> or <value>, or an attribute; `fallback` if there is none. */
-static int64_t number_of(struct pages *p, const struct xml_node *element, const char *label,
-                         int64_t fallback) {
-  const struct xml_node *node = xml_child(element, label);
-  const struct xml_node *text = xml_child(node, "text");
-  if (text == NULL)
-    text = xml_child(node, "value");
-  const char *digits = text != NULL ? text->text : xml_attribute(element, label);
-  int64_t value = 0;
-  if (digits == NULL)
-    return fallback;
-  if (reader_number(digits, &value) && value >= 0 && value <= INT32_MAX)
-    return value;
-  reader_fail(&p->reader, text == NULL ? element : text,
-              "'%.40s' is not a number of tokens: expected an integer from 0 to %d", digits,
-              INT32_MAX);
-  return fallback;
+/* True if the node has one of Yasper's types, which are words. */
+static bool read_node_type(struct pages *p, const struct xml_node *element) {
+  const struct label type = labels_find(element, IN_PLACE, MEANS_TYPE);
+  const struct dialect *row = type.text == NULL ? NULL : dialect_find(AS_NODE_TYPE, type.text);
+  if (row == NULL || xml_child(xml_child(element, "type"), "structure") != NULL)
+    return false;
+  if (row->meaning == MEANS_UNMODELLED)
+    labels_unmodelled(&p->labels, type.node, row->what);
+  return true;
 }
 
-static void set_dots(struct pages *p, struct symmetric_sum *sum, int64_t count) {
-  sum->sort = p->reader.dot;
-  if (count > 0)
-    *ARENA_PUSH(p->reader.arena, sum) = (struct symmetric_row){.count = count};
+/* Of a sum without colours. */
+static int64_t count_of(const struct symmetric_sum *sum) {
+  int64_t count = 0;
+  for (uint32_t i = 0; i < sum->n; i++)
+    count += sum->at[i].count;
+  return count < 0 ? 0 : count;
+}
+
+static void read_limits(struct pages *p, const struct node *node) {
+  struct symmetric_place *place = &p->net->place[node->index];
+  const struct label capacity = labels_find(node->element, IN_PLACE, MEANS_CAPACITY);
+  const uint32_t final =
+      labels_number(&p->labels, labels_find(node->element, IN_PLACE, MEANS_FINAL_TOKENS), 0);
+  if (final > 0)
+    p->final[p->n_final++] = (struct net_arc){node->index, final};
+  place->capacity = labels_number(&p->labels, capacity, 0);
+  p->net->is_revised |= place->capacity > 0;
+  if (place->capacity > 0 && place->sort->n_cells > 0)
+    reader_fail(&p->reader, capacity.node,
+                "capacities are supported only for places without colours");
+  else if (place->capacity > 0 && count_of(&place->initial) > place->capacity)
+    reader_fail(&p->reader, capacity.node,
+                "this place starts with more tokens than its capacity of %u", place->capacity);
 }
 
 static void read_place(struct pages *p, const struct node *node) {
@@ -201,8 +204,10 @@ static void read_place(struct pages *p, const struct node *node) {
   place->id = without_control(p, xml_attribute(element, "id"));
   place->name = name_of(p, element);
   place->span = xml_span(p->reader.source, element);
-  place->sort = p->reader.dot;
-  const struct xml_node *type = structure(p, element, "type");
+  place->sort = p->labels.sort;
+  const struct label tokens = labels_find(element, IN_PLACE, MEANS_TOKENS);
+  const struct xml_node *type =
+      read_node_type(p, element) ? NULL : structure(p, element, "type");
   if (type != NULL)
     place->sort = reader_sort(&p->reader, type);
   const struct xml_node *marking = structure(p, element, "hlinitialMarking");
@@ -210,8 +215,13 @@ static void read_place(struct pages *p, const struct node *node) {
     place->sort = p->reader.dot; /* it was said that something is wrong */
   else if (marking != NULL)
     reader_sum(&p->reader, marking, NULL, place->sort, &place->initial);
-  else if (place->sort->n_cells == 0)
-    set_dots(p, &place->initial, number_of(p, element, "initialMarking", 0));
+  else if (place->sort->n_cells == 0 || place->sort == p->labels.sort)
+    labels_tokens(&p->labels, tokens, 0, place->sort, &place->initial);
+  else if (tokens.text != NULL && strcmp(tokens.text, "0") != 0)
+    diag_warning(
+        p->reader.diag, xml_span(p->reader.source, tokens.node),
+        "this number of tokens is ignored: a place with colours needs an hlinitialMarking");
+  read_limits(p, node);
 }
 
 static void read_transition(struct pages *p, const struct node *node) {
@@ -219,6 +229,10 @@ static void read_transition(struct pages *p, const struct node *node) {
   transition->id = without_control(p, xml_attribute(node->element, "id"));
   transition->name = name_of(p, node->element);
   transition->span = xml_span(p->reader.source, node->element);
+  transition->rank = labels_rank(&p->labels, node->element);
+  p->net->is_revised |= transition->rank != p->net->transition[0].rank;
+  if (xml_child(node->element, "type") != NULL && !read_node_type(p, node->element))
+    labels_unmodelled(&p->labels, node->element, "a transition of an unknown type");
   const struct xml_node *condition = structure(p, node->element, "condition");
   if (condition != NULL)
     transition->condition = reader_condition(&p->reader, condition, transition);
@@ -227,23 +241,65 @@ static void read_transition(struct pages *p, const struct node *node) {
 /* ---- arcs
  * ---------------------------------------------------------------------------------------- */
 
-static bool is_plain(struct pages *p, const struct xml_node *element) {
-  const struct xml_node *type = xml_child(element, "type");
-  const struct xml_node *text = xml_child(type, "text");
-  const char *kind = type == NULL   ? NULL
-                     : text != NULL ? text->text
-                                    : xml_attribute(type, "value");
-  if (kind == NULL)
-    kind = xml_attribute(element, "type");
-  return kind == NULL || strcmp(kind, "normal") == 0 ||
-         reader_fail(&p->reader, element, "arcs of the type '%s' are not supported", kind);
+/* The row of its type; NULL after an error. */
+static const struct dialect *type_of(struct pages *p, const struct xml_node *element) {
+  const char *word = labels_find(element, IN_ARC, MEANS_TYPE).text;
+  const struct dialect *row = dialect_find(AS_ARC_TYPE, element->name);
+  if (row == NULL)
+    row = dialect_find(AS_ARC_TYPE, word == NULL ? "normal" : word);
+  if (row == NULL)
+    reader_fail(&p->reader, element,
+                "arcs of the type '%.60s' are not supported, only normal, inhibitor, read and "
+                "reset arcs",
+                word);
+  return row;
+}
+
+/* False after an error. */
+static bool read_inscription(struct pages *p, const struct xml_node *element,
+                             struct symmetric_transition *transition,
+                             struct symmetric_arc *arc) {
+  const struct symmetric_sort *sort = p->net->place[arc->place].sort;
+  const struct xml_node *term = structure(p, element, "hlinscription");
+  if (term != NULL)
+    return reader_sum(&p->reader, term, transition, sort, &arc->sum);
+  if (sort->n_cells > 0 && sort != p->labels.sort)
+    return reader_fail(&p->reader, element,
+                       "this arc has no hlinscription, and its place has colours");
+  labels_tokens(&p->labels, labels_find(element, IN_ARC, MEANS_WEIGHT), 1, sort, &arc->sum);
+  return true;
+}
+
+/* Editors draw these in either direction. */
+static void read_special(struct pages *p, const struct xml_node *element,
+                         const struct dialect *type, struct symmetric_transition *transition,
+                         uint32_t place) {
+  struct symmetric_arc arc = {.place = place};
+  const enum symmetric_special_kind kind = type->meaning == MEANS_READ    ? SYMMETRIC_READ
+                                           : type->meaning == MEANS_RESET ? SYMMETRIC_RESET
+                                                                          : SYMMETRIC_INHIBITOR;
+  if (p->net->place[place].sort->n_cells > 0) {
+    reader_fail(&p->reader, element,
+                "arcs of the type '%s' are supported only at places without colours",
+                type->name);
+    return;
+  }
+  if (!read_inscription(p, element, transition, &arc))
+    return;
+  const int64_t weight = count_of(&arc.sum);
+  if (weight > INT32_MAX || (weight == 0 && kind == SYMMETRIC_INHIBITOR))
+    reader_fail(&p->reader, element, "the weight of this arc must be from 1 to %d", INT32_MAX);
+  *ARENA_PUSH(p->reader.arena, &transition->special) =
+      (struct symmetric_special){kind, place, (uint32_t)weight};
+  p->net->is_revised = true;
 }
 
 static void read_arc(struct pages *p, const struct xml_node *element) {
   const struct node *from = follow(p, element, xml_attribute(element, "source"));
   const struct node *to =
       from == NULL ? NULL : follow(p, element, xml_attribute(element, "target"));
-  if (to == NULL || !is_plain(p, element))
+  const struct dialect *type = to == NULL ? NULL : type_of(p, element);
+  if (type == NULL)
     return;
   if (from->is_place == to->is_place) {
     reader_fail(&p->reader, element, "this arc leads from a %s to another one",
@@ -253,40 +309,73 @@ static void read_arc(struct pages *p, const struct xml_node *element) {
   const struct node *place = from->is_place ? from : to;
   struct symmetric_transition *transition =
       &p->net->transition[from->is_place ? to->index : from->index];
-  struct symmetric_arc *arc =
-      ARENA_PUSH(p->reader.arena, from->is_place ? &transition->in : &transition->out);
-  *arc = (struct symmetric_arc){.place = place->index};
-  const struct symmetric_sort *sort = p->net->place[place->index].sort;
-  const struct xml_node *term = structure(p, element, "hlinscription");
-  if (term != NULL)
-    reader_sum(&p->reader, term, transition, sort, &arc->sum);
-  else if (sort->n_cells == 0)
-    set_dots(p, &arc->sum, number_of(p, element, "inscription", 1));
-  else
-    reader_fail(&p->reader, element,
-                "this arc has no hlinscription, and its place has colours");
+  if (type->meaning == MEANS_UNMODELLED) {
+    labels_unmodelled(&p->labels, element, type->what);
+  } else if (type->meaning != MEANS_ARC) {
+    read_special(p, element, type, transition, place->index);
+  } else {
+    struct symmetric_arc *arc =
+        ARENA_PUSH(p->reader.arena, from->is_place ? &transition->in : &transition->out);
+    *arc = (struct symmetric_arc){.place = place->index};
+    read_inscription(p, element, transition, arc);
+  }
+}
+
+/* ---- final markings ---------------------------------------------------------------------- */
+
+/* Editors write an empty marking where there is no final one. */
+static void add_final(struct pages *p, const struct net_arc *at, uint32_t n) {
+  if (n > 0)
+    *ARENA_PUSH(p->reader.arena, &p->net->final) = (struct net_final){n, at};
+}
+
+static void read_final(struct pages *p, const struct xml_node *marking) {
+  struct names seen = {.arena = p->reader.arena};
+  struct {
+    struct net_arc *at;
+    uint32_t n, capacity;
+  } list = {0};
+  for (const struct xml_node *at = marking->child; at != NULL; at = at->next) {
+    const struct node *node =
+        xml_is(at, "place") ? follow(p, at, xml_attribute(at, "idref")) : NULL;
+    if (node == NULL)
+      continue;
+    const struct xml_node *text = xml_child(at, "text");
+    const char *digits = (text == NULL ? at : text)->text;
+    const uint32_t tokens =
+        labels_number(&p->labels, (struct label){*digits == '\0' ? NULL : digits, at, true}, 1);
+    if (!node->is_place || !names_add(&seen, xml_attribute(node->element, "id"), 0))
+      reader_fail(&p->reader, at, "a final marking must name places, each at most once");
+    else if (tokens > 0)
+      *ARENA_PUSH(p->reader.arena, &list) = (struct net_arc){node->index, tokens};
+  }
+  add_final(p, list.at, list.n);
+}
+
+static void read_finals(struct pages *p) {
+  add_final(p, p->final, p->n_final);
+  for (uint32_t i = 0; i < p->finals.n; i++)
+    for (const struct xml_node *at = p->finals.at[i]->child; at != NULL; at = at->next)
+      if (xml_is(at, "marking"))
+        read_final(p, at);
+      else if (xml_is(at, "place"))
+        reader_fail(&p->reader, at, "this place must be inside a <marking>");
 }
 
 /* ---- the whole
  * --------------------------------------------------------------------------------------- */
 
 static const char *type_refused(const char *type) {
-  static const char *const known[] = {"ptnet",    "symmetricnet",  "highlevelnet",
-                                      "pt-hlpng", "pnmlcoremodel", "P/T net"};
-  if (type == NULL)
+  if (type == NULL || *type == '\0' || dialect_find(AS_NET_TYPE, type) != NULL)
     return NULL;
   const char *last = strrchr(type, '/');
-  for (size_t i = 0; i < sizeof known / sizeof *known; i++)
-    if (strcmp(type, known[i]) == 0 || (last != NULL && strcmp(last + 1, known[i]) == 0))
-      return NULL;
-  return type;
+  return last != NULL && dialect_find(AS_NET_TYPE, last + 1) != NULL ? NULL : type;
 }
 
 static const struct xml_node *find_net(struct pages *p, const struct xml_node *root) {
-  static const char space[] = "http://www.pnml.org/";
   struct reader *r = &p->reader;
   if (!xml_is(root, "pnml") ||
-      (root->space != NULL && strncmp(root->space, space, strlen(space)) != 0)) {
+      (root->space != NULL && dialect_find(AS_SPACE, root->space) == NULL)) {
     reader_fail(r, root, "this is not PNML: the outermost element is '%s'%s%s", root->name,
                 root->space == NULL ? "" : " of ", root->space == NULL ? "" : root->space);
     return NULL;
@@ -296,9 +385,6 @@ static const struct xml_node *find_net(struct pages *p, const struct xml_node *r
     reader_fail(r, root, "there is no net in it");
     return NULL;
   }
-  for (const struct xml_node *at = net->next; at != NULL; at = at->next)
-    if (xml_is(at, "net"))
-      diag_warning(r->diag, xml_span(r->source, at), "only the first net is read");
   const char *refused = type_refused(xml_attribute(net, "type"));
   if (refused != NULL) {
     reader_fail(r, net,
@@ -315,6 +401,7 @@ static void read_net(struct pages *p, const struct xml_node *net) {
   gather(p, net);
   check_references(p);
   p->net->place = ARENA_ARRAY(p->reader.arena, p->net->n_places, struct symmetric_place);
+  p->final = ARENA_ARRAY(p->reader.arena, p->net->n_places, struct net_arc);
   p->net->transition =
       ARENA_ARRAY(p->reader.arena, p->net->n_transitions, struct symmetric_transition);
   for (uint32_t i = 0; i < p->node.n; i++) {
@@ -328,6 +415,7 @@ static void read_net(struct pages *p, const struct xml_node *net) {
   }
   for (uint32_t i = 0; i < p->arc.n; i++)
     read_arc(p, p->arc.at[i]);
+  read_finals(p);
 }
 
 struct symmetric_net *symmetric_read(struct arena *arena, struct diag *diag,
@@ -345,7 +433,10 @@ struct symmetric_net *symmetric_read(struct arena *arena, struct diag *diag,
   p->net = ARENA_NEW(arena, struct symmetric_net);
   *p->net = (struct symmetric_net){.arena = arena, .name = source->name, .source = source};
   const struct xml_node *net = find_net(p, root);
-  if (net != NULL)
+  p->labels = (struct labels){.reader = &p->reader, .net = p->net};
+  if (net != NULL) {
+    labels_account(&p->labels, root);
     read_net(p, net);
+  }
   return diag_errors(diag) == 0 ? p->net : NULL;
 }

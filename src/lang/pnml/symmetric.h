@@ -16,6 +16,8 @@
 #ifndef CAIRN_LANG_PNML_SYMMETRIC_H
 #define CAIRN_LANG_PNML_SYMMETRIC_H
 
+#include "net/net.h"
+
 #include "base/arena.h"
 #include "base/diag.h"
 
@@ -90,6 +92,7 @@ struct symmetric_place {
   struct span span;
   const struct symmetric_sort *sort;
   struct symmetric_sum initial;
+  uint32_t capacity; /* 0: none */
 };
 
 struct symmetric_arc {
@@ -100,6 +103,13 @@ struct symmetric_arc {
 struct symmetric_arcs {
   struct symmetric_arc *at;
   uint32_t n, capacity;
+};
+
+enum symmetric_special_kind { SYMMETRIC_READ, SYMMETRIC_INHIBITOR, SYMMETRIC_RESET };
+
+struct symmetric_special { /* an arc with a place without colours */
+  enum symmetric_special_kind kind;
+  uint32_t place, weight;
 };
 
 /* A variable takes as many cells of a transition as its sort has. */
@@ -113,6 +123,11 @@ struct symmetric_transition {
   struct span span;
   const struct symmetric_condition *condition; /* NULL: none */
   struct symmetric_arcs in, out;
+  struct {
+    struct symmetric_special *at;
+    uint32_t n, capacity;
+  } special;
+  uint32_t rank; /* as in net/net.h */
   struct {
     struct symmetric_use *at;
     uint32_t n, capacity;
@@ -128,6 +143,13 @@ struct symmetric_net {
   uint32_t n_places, n_transitions;
   struct symmetric_place *place;
   struct symmetric_transition *transition;
+  struct {
+    struct net_final *at;
+    uint32_t n, capacity;
+  } final;
+  const char *unmodelled; /* as in net/net.h */
+  struct span unmodelled_at;
+  bool is_revised; /* releases that knew fewer labels read the text as another net */
 };
 
 /* Reads a net from the text of a PNML file. NULL if there were errors; they are in the

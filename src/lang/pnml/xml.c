@@ -11,6 +11,7 @@
  */
 #include "lang/pnml/xml.h"
 
+#include "lang/pnml/dialects.h"
 #include "lang/pnml/xml_library.h"
 
 #include <ctype.h>
@@ -120,11 +121,20 @@ static const char *take_text(struct reader *r) {
 /* ---- elements ------------------------------------------------------------------------ */
 
 static bool is_skipped(const xmlChar *name) {
-  static const char *const skipped[] = {"graphics", "toolspecific", "placeHolder"};
+  static const char *const skipped[] = {"graphics", "placeHolder"};
   for (size_t i = 0; i < sizeof skipped / sizeof *skipped; i++)
     if (strcmp((const char *)name, skipped[i]) == 0)
       return true;
   return false;
+}
+
+/* libxml2 resolves all references in an attribute, but hands an ampersand on as "&#38;". */
+static void copy_value(char *to, const xmlChar *from, size_t length) {
+  for (size_t i = 0; i < length; i++) {
+    *to++ = (char)from[i];
+    if (length - i >= 5 && memcmp(from + i, "&#38;", 5) == 0)
+      i += 4;
+  }
 }
 
 /* Attributes come as five pointers each: name, prefix, namespace, begin and end of the
@@ -139,7 +149,7 @@ static struct xml_node *make_node(struct reader *r, int n, const xmlChar **attri
   node->n_attributes = (uint32_t)n;
   for (int i = 0; i < n; i++) {
     size_t length = (size_t)(attribute[5 * i + 4] - attribute[5 * i + 3]);
-    memcpy(value, attribute[5 * i + 3], length);
+    copy_value(value, attribute[5 * i + 3], length);
     node->attribute[i].name = keep_name(r, attribute[5 * i]);
     node->attribute[i].value = value;
     value += length + 1;
@@ -175,7 +185,10 @@ static void start_element(void *context, const xmlChar *name, const xmlChar *pre
   } else {
     r->root = node;
   }
-  r->level[r->depth++] = (struct level){node, &node->child};
+  if (dialect_is_opaque(node))
+    r->skipped++;
+  else
+    r->level[r->depth++] = (struct level){node, &node->child};
 }
 
 static void end_element(void *context, const xmlChar *name, const xmlChar *prefix,

@@ -2,8 +2,9 @@
  *
  * libxml2 does the reading, element by element, and nothing but this file knows it. The
  * tree keeps what nets need: names without prefixes, attributes, the text of elements
- * without children. Elements that say how a net is drawn, or are for one tool only, are
- * skipped while reading, so that they take no memory.
+ * without children. Elements that say how a net is drawn, and the contents of those
+ * for tools that dialects.h does not read, are skipped while reading, so that they take no
+ * memory.
  */
 #ifndef CAIRN_LANG_PNML_XML_H
 #define CAIRN_LANG_PNML_XML_H

@@ -112,10 +112,12 @@ bool worker_is_error_state(struct worker *w, const uint8_t *row, uint32_t length
   const struct ts *ts = w->search->ts;
   const struct search_error *error = &w->search->result->error;
   const struct ts_code *code = ts_code(ts);
+  if (error->kind >= SEARCH_UNBOUNDED) /* no single state shows it */
+    return true;
   if (error->kind == SEARCH_DEADLOCK || error->kind == SEARCH_INVALID_END) {
     struct ts_event cursor = {0, 0};
     w->walk.n = 0;
-    if (error->kind == SEARCH_INVALID_END && ts_ends(ts, row, length))
+    if (ts_ends(ts, row, length))
       return false;
     return code->successors(ts, row, length, &cursor, NULL, &w->walk) == 0 && w->walk.n == 0;
   }

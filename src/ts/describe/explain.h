@@ -51,6 +51,8 @@ struct ts_explain {
                           struct arena *);
   const char *(*fault)(const struct ts_explain *, const uint8_t *before,
                        const struct ts_event_part *, struct arena *);
+  /* A sentence for the index of an enum ts_flaw. */
+  void (*flaw)(const struct ts_explain *, uint32_t index, char *text, size_t size);
 };
 
 /* Of any ts, also of a product. Nobody, or NULL, where the model has nothing to say. */

@@ -1,0 +1,157 @@
+/* flaws.c - what is wrong with a net as a whole. See flaws.h. */
+#include "driver/flaws.h"
+
+#include "net/final.h"
+#include "net/pump.h"
+#include "search/frontier/frontier.h"
+
+#include <string.h>
+
+bool flaws_accept_net(struct loaded *l) {
+  const struct net *net = loaded_net(l) == NULL ? NULL : loaded_net(l)->net;
+  if (net == NULL || net->unmodelled == NULL || l->o->value[OPTION_UNDERLYING_NET].given)
+    return true;
+  l->status = 3;
+  l->why = arena_printf(l->arena,
+                        "the net has %s (%s:%u), which Cairn does not model: add "
+                        "--underlying-net to check the net without such features",
+                        net->unmodelled, net->unmodelled_at.file, net->unmodelled_at.line);
+  return false;
+}
+
+/* ---- in a search ------------------------------------------------------------------------- */
+
+static void add(void *flaws, const uint8_t *state) {
+  terminal_add(&((struct flaws *)flaws)->terminal, state);
+}
+
+static uint32_t judge(void *flaws) {
+  struct flaws *f = flaws;
+  const uint32_t flaw = terminal_judge(&f->terminal);
+  f->has_found |= flaw != TS_NONE;
+  return f->is_query ? TS_NONE : flaw;
+}
+
+static bool survey(void *flaws, const uint8_t *state) {
+  return terminal_survey(&((struct flaws *)flaws)->terminal, state);
+}
+
+static uint32_t judge_all(void *flaws) {
+  return terminal_judge_all(&((struct flaws *)flaws)->terminal);
+}
+
+const char *flaws_attach(struct flaws *f, const struct loaded *l,
+                         struct search_options *search) {
+  static const char *const words[] = {NULL,
+                                      "soundness",
+                                      "liveness",
+                                      "soundness, liveness",
+                                      "reversibility",
+                                      "soundness, reversibility",
+                                      "liveness, reversibility",
+                                      "soundness, liveness, reversibility"};
+  const uint64_t property = l->o->value[OPTION_PROPERTY].number;
+  f->is_query = l->o->value[OPTION_QUERIES].given;
+  const unsigned asked = (property & OPTIONS_SOUND ? TERMINAL_SOUND : 0u) |
+                         ((property & OPTIONS_LIVE) || f->is_query ? TERMINAL_LIVE : 0u) |
+                         (property & OPTIONS_REVERSIBLE ? TERMINAL_REVERSIBLE : 0u);
+  terminal_open(&f->terminal, loaded_net(l), asked);
+  f->asked = (struct search_terminal){f, add, judge, survey, judge_all};
+  search->terminal = &f->asked;
+  return words[asked];
+}
+
+/* ---- in a trail -------------------------------------------------------------------------- */
+
+struct replay {
+  const struct net_model *net;
+  uint32_t begins; /* events before those that repeat */
+  uint8_t *low, *before;
+  const uint8_t *high;
+  bool repeats;
+};
+
+static bool step(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
+                 uint32_t length) {
+  struct replay *r = context;
+  if (n == r->begins)
+    memcpy(r->low, state, length);
+  if (n > r->begins)
+    r->repeats = r->repeats && edge->kind == TS_FINE &&
+                 pump_repeats(r->net, (const uint8_t *const[]){r->low, r->high}, r->before,
+                              edge->event.action);
+  memcpy(r->before, state, length);
+  return r->repeats;
+}
+
+static bool is_pump(const struct loaded *l, const struct search_error *error,
+                    const uint8_t *last) {
+  const size_t bytes = ts_stride(l->ts->shape) + 8u;
+  struct replay r = {.net = loaded_net(l),
+                     .begins = error->trail.n_events - error->trail.n_cycle,
+                     .low = arena_alloc(l->arena, bytes),
+                     .before = arena_alloc(l->arena, bytes),
+                     .high = last,
+                     .repeats = true};
+  return search_replay(l->ts, &error->trail, l->budget, step, &r) && r.repeats &&
+         pump_growth(r.net, r.low, last) == error->index / TS_FLAWS;
+}
+
+/* The net, started in the last marking of a trail. */
+struct future {
+  struct net_model model; /* first: its functions find this struct */
+  const uint8_t *start, *initial;
+  uint32_t index;
+};
+
+static uint32_t start_later(const struct ts *ts, uint32_t which, uint8_t *row) {
+  const struct future *f = ts->self;
+  (void)which;
+  memcpy(row, f->start, ts->shape->max_bytes);
+  return ts->shape->max_bytes;
+}
+
+/* False if the marking refutes the flaw. */
+static bool agrees(void *future, const struct search_visited *visited) {
+  const struct future *f = future;
+  if (f->index == TS_NO_COMPLETION)
+    return !final_is_reached(f->model.net, f->model.layout, visited->state);
+  if (f->index == TS_NOT_REVERSIBLE)
+    return memcmp(visited->state, f->initial, visited->length) != 0;
+  return !net_group_enabled(&f->model, f->index / TS_FLAWS, visited->state);
+}
+
+static bool lasts(const struct loaded *l, uint32_t index, const uint8_t *last) {
+  uint8_t *initial = arena_alloc(l->arena, ts_stride(l->ts->shape) + 8u);
+  struct future f = {*loaded_net(l), last, initial, index};
+  const struct search_options options = {.order.kind = frontier_kinds[0],
+                                         .store.kind = store_kinds[0],
+                                         .visit = agrees,
+                                         .visitor = &f};
+  struct search_result result;
+  ts_code(l->ts)->initial(l->ts, 0, initial);
+  f.model.code.initial = start_later;
+  f.model.ts.self = &f;
+  atomic_init(&f.model.ts.code, &f.model.code);
+  search_run_once(&f.model.ts, &options, l->budget, &result);
+  const bool holds = result.verdict == SEARCH_VERIFIED,
+             is_spent = result.limit == SEARCH_MEMORY;
+  search_result_free(&result);
+  if (is_spent)
+    arena_spent(l->arena);
+  return holds;
+}
+
+bool flaws_confirm(const struct loaded *l, const struct search_error *error,
+                   const uint8_t *last) {
+  const uint32_t flaw = error->index % TS_FLAWS, node = error->index / TS_FLAWS;
+  if (loaded_net(l) == NULL || error->in_last_event ||
+      search_flaw_error(error->index) != error->kind)
+    return false;
+  if (flaw == TS_UNBOUNDED)
+    return is_pump(l, error, last);
+  const bool has_node = flaw == TS_NEVER_FIRES || flaw == TS_NOT_LIVE;
+  return node < (has_node ? loaded_net(l)->net->n_transition_groups : 1) &&
+         error->trail.n_cycle == 0 && (flaw != TS_NEVER_FIRES || error->trail.n_events == 0) &&
+         lasts(l, error->index, last);
+}

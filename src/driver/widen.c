@@ -1,0 +1,109 @@
+/* widen.c - places of nets that outgrow their counters. See widen.h.
+ *
+ * A net with several unbounded places can fill the memory before any counter overflows. So a
+ * short look for a proof comes first, and if nothing else is asked, ends the search early.
+ */
+#include "driver/widen.h"
+
+#include "net/pump.h"
+
+enum {
+  FIRST_WORK = 1 << 16, /* of the look before a search */
+  LEAST_WORK = 1 << 20, /* of the one after it, */
+  WORK_FACTOR = 8,      /* beside this multiple of the search's own */
+  FEW_STATES = 1000     /* of a search whose verdict is known */
+};
+
+static const struct net_model *may_overflow(const struct attempt *a) {
+  const struct net_model *net = loaded_net(a->variant->loaded);
+  const bool is_fixed = a->plan->o->value[OPTION_TOKEN_BITS].given;
+  return net != NULL && !is_fixed && net->shape->n_faults > 0 ? net : NULL;
+}
+
+/* The only model error of a net is an overflow. */
+static bool has_overflowed(const struct attempt *a) {
+  return a->result.limit != SEARCH_ANSWERED &&
+         (a->result.error.kind == SEARCH_MODEL_ERROR ||
+          (a->result.has_failed_event && a->search.keep_going));
+}
+
+/* True if the user waits neither for another error nor for the figures of a partial search. */
+static bool asks_no_more(const struct attempt *a) {
+  const struct option_value *v = a->plan->o->value;
+  const struct search_options *s = &a->search;
+  return a->system.product == NULL && !v[OPTION_INVARIANT].given && !s->keep_going &&
+         !(v[OPTION_PROPERTY].number & ~(uint64_t)(OPTIONS_SAFETY | OPTIONS_TERMINAL)) &&
+         s->limit.states == 0 && s->limit.depth == 0 && s->limit.visits == 0 &&
+         s->checkpoint.resume == NULL && s->checkpoint.write == NULL &&
+         s->parallel.ranks == NULL;
+}
+
+/* The trail is one of the net alone, also if a claim ran beside it. */
+static void report(struct attempt *a, const struct pump *pump) {
+  struct search_result *r = &a->result;
+  budget_free(r->budget, BUDGET_OTHER, r->error.trail.event, r->trail_bytes);
+  r->trail_bytes = (pump->n_events + (size_t)1) * sizeof *pump->event;
+  r->error = (struct search_error){.kind = SEARCH_UNBOUNDED,
+                                   .index = TS_FLAWS * pump->place + TS_UNBOUNDED,
+                                   .trail = {0, pump->n_events, pump->n_repeated, pump->event}};
+  r->verdict = SEARCH_VIOLATED;
+  r->figures.errors += r->figures.errors == 0;
+  if (a->system.product == NULL)
+    return;
+  system_close(&a->system);
+  (void)system_open(&a->system, a->variant->loaded, NULL);
+  a->outcome.shape = a->system.base->shape;
+}
+
+bool widen_search(const struct job *job, struct attempt *a, bool is_tentative) {
+  const struct net_model *net = may_overflow(a);
+  struct search_result *r = &a->result;
+  struct pump pump = {0};
+  const bool is_known =
+      net != NULL && asks_no_more(a) && pump_find(net, FIRST_WORK, job->deadline, &pump);
+  if (is_known)
+    a->search.limit.states = FEW_STATES;
+  const bool counts = attempt_search(a, is_tentative);
+  if (is_known)
+    a->search.limit.states = 0;
+  if (is_known && r->limit == SEARCH_MAX_STATES)
+    r->limit = SEARCH_NO_LIMIT;
+  const bool is_open =
+      r->error.kind == SEARCH_NO_ERROR && (is_known || r->limit == SEARCH_MEMORY);
+  const bool needs_proof = net != NULL && counts && r->limit != SEARCH_ANSWERED &&
+                           (is_open || r->error.kind == SEARCH_MODEL_ERROR);
+  if (needs_proof &&
+      (is_known || pump_find(net, LEAST_WORK + (is_open ? 0 : WORK_FACTOR * r->work),
+                             job->deadline, &pump)))
+    report(a, &pump);
+  else if (is_known)
+    budget_free(a->plan->loaded->budget, BUDGET_OTHER, pump.event,
+                (pump.n_events + (size_t)1) * sizeof *pump.event);
+  return counts;
+}
+
+/* With --keep-going, an earlier error hides the overflows of an unbounded net. */
+static bool is_unbounded(const struct job *job, const struct attempt *a) {
+  struct pump pump;
+  if (a->result.error.kind == SEARCH_UNBOUNDED || a->result.error.kind == SEARCH_MODEL_ERROR)
+    return a->result.error.kind == SEARCH_UNBOUNDED;
+  if (!pump_find(may_overflow(a), LEAST_WORK + WORK_FACTOR * a->result.work, job->deadline,
+                 &pump))
+    return false;
+  budget_free(a->plan->loaded->budget, BUDGET_OTHER, pump.event,
+              (pump.n_events + (size_t)1) * sizeof *pump.event);
+  return true;
+}
+
+bool widen_counters(struct job *job, const struct attempt *a) {
+  struct pilot *pilot = &job->plan->methods.pilot;
+  const uint32_t bits = a->variant->key.places == 0 ? 16 : 2 * a->variant->key.places;
+  if (may_overflow(a) == NULL || !has_overflowed(a) || bits > 32 || is_unbounded(job, a))
+    return false;
+  job->places = bits > job->places ? bits : job->places;
+  if (pilot->stage != PILOT_NONE) { /* its observations are of the old layout */
+    pilot_close(pilot);
+    pilot->stage = PILOT_DUE;
+  }
+  return true;
+}

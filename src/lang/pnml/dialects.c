@@ -1,0 +1,234 @@
+/* dialects.c - what the names in the files of net editors mean. See dialects.h.
+ *
+ * A name without a row is reported to the user, so a row that MEANS_NOTHING is a claim that the
+ * name has no influence on which transitions can fire. Rates and probabilities have none.
+ */
+#include "lang/pnml/dialects.h"
+
+#include <string.h>
+#include <strings.h>
+
+enum {
+  NODES = IN_PLACE | IN_TRANSITION,
+  ANYWHERE = IN_ROOT | IN_NET | NODES | IN_ARC | IN_LABEL | IN_FINALS | IN_REFERENCE,
+  HEAD_BYTES = 1000 /* in which the root element begins */
+};
+
+static const struct dialect table[] = {
+    /* ISO/IEC 15909-2; the most frequent names come first. */
+    {ANYWHERE, "@id", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_ARC, "@source", MEANS_STRUCTURE, 0, NULL, NULL},
+    {IN_ARC, "@target", MEANS_STRUCTURE, 0, NULL, NULL},
+    {IN_LABEL | IN_FINALS, "text", MEANS_STRUCTURE, 0, NULL, NULL},
+    {IN_NET, "arc", MEANS_ARC, IN_ARC, NULL, NULL},
+    {IN_NET, "place", MEANS_PLACE, IN_PLACE, NULL, NULL},
+    {IN_NET, "transition", MEANS_TRANSITION, IN_TRANSITION, NULL, NULL},
+    {NODES, "name", MEANS_NAME, IN_LABEL, NULL, NULL},
+    {IN_ARC, "inscription", MEANS_WEIGHT, IN_LABEL, NULL, NULL},
+    {IN_PLACE, "initialMarking", MEANS_TOKENS, IN_LABEL, NULL, NULL},
+    {IN_LABEL, "structure", MEANS_STRUCTURE, 0, NULL, NULL},
+    {IN_LABEL, "value", MEANS_STRUCTURE, 0, NULL, NULL},
+    {IN_LABEL, "@value", MEANS_STRUCTURE, 0, NULL, NULL},
+    {IN_ARC, "hlinscription", MEANS_PART, IN_LABEL, NULL, NULL},
+    {IN_PLACE, "hlinitialMarking", MEANS_PART, IN_LABEL, NULL, NULL},
+    {IN_TRANSITION, "condition", MEANS_PART, IN_LABEL, NULL, NULL},
+    {NODES | IN_ARC, "type", MEANS_TYPE, IN_LABEL, NULL, NULL},
+    {ANYWHERE, "toolspecific", MEANS_TOOL, 0, NULL, NULL},
+    {IN_ROOT, "net", MEANS_PART, IN_NET, NULL, NULL},
+    {IN_NET, "page", MEANS_PAGE, IN_NET, NULL, NULL},
+    {IN_NET, "declaration", MEANS_PART, IN_LABEL, NULL, NULL},
+    {IN_NET, "referencePlace", MEANS_PLACE, IN_REFERENCE, NULL, NULL},
+    {IN_NET, "referenceTransition", MEANS_TRANSITION, IN_REFERENCE, NULL, NULL},
+    {IN_REFERENCE, "@ref", MEANS_STRUCTURE, 0, NULL, NULL},
+    {IN_NET, "@type", MEANS_STRUCTURE, 0, NULL, NULL},
+    {IN_ROOT | IN_NET | IN_ARC | IN_REFERENCE, "name", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_NET, "type", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_NET, "text", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_ROOT, "@schemaLocation", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_ROOT, "@noNamespaceSchemaLocation", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_ROOT, "@version", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_NET | IN_ROOT, "module", MEANS_REFUSED, 0, NULL, NULL},
+    {IN_NET, "instance", MEANS_REFUSED, 0, NULL, NULL},
+    {IN_NET, "inhibitor", MEANS_REFUSED, 0, NULL, NULL},
+    {IN_NET, "transportArc", MEANS_REFUSED, 0, NULL, NULL},
+    {AS_SPACE, "http://www.pnml.org/", MEANS_NOTHING, 0, NULL, NULL},
+    {AS_NET_TYPE, "ptnet", MEANS_NOTHING, 0, NULL, NULL},
+    {AS_NET_TYPE, "symmetricnet", MEANS_NOTHING, 0, NULL, NULL},
+    {AS_NET_TYPE, "highlevelnet", MEANS_NOTHING, 0, NULL, NULL},
+    {AS_NET_TYPE, "pt-hlpng", MEANS_NOTHING, 0, NULL, NULL},
+    {AS_NET_TYPE, "pnmlcoremodel", MEANS_NOTHING, 0, NULL, NULL},
+    {AS_NET_TYPE, "inhibitorptnet", MEANS_NOTHING, 0, NULL, NULL},
+    {AS_NET_TYPE, "resetptnet", MEANS_NOTHING, 0, NULL, NULL},
+    {AS_NET_TYPE, "resetinhibitorptnet", MEANS_NOTHING, 0, NULL, NULL},
+    {AS_ARC_TYPE, "normal", MEANS_ARC, 0, NULL, NULL},
+    {AS_ARC_TYPE, "inhibitor", MEANS_INHIBITOR, 0, NULL, NULL},
+    {AS_ARC_TYPE, "reset", MEANS_RESET, 0, NULL, NULL},
+    {AS_ARC_TYPE, "read", MEANS_READ, 0, NULL, NULL},
+    {AS_TOOL, "nupn", MEANS_NOTHING, 0, NULL, NULL},
+    {AS_TOOL, "org.pnml.tool", MEANS_NOTHING, 0, NULL, NULL},
+    /* Earlier drafts of PNML, and the Petri Net API */
+    {AS_SPACE, "http://www.informatik.hu-berlin.de/top/", MEANS_NOTHING, 0, NULL, NULL},
+    {AS_NET_TYPE, "ptNetb", MEANS_NOTHING, 0, NULL, NULL},
+    {AS_NET_TYPE, "basicPNML.rng", MEANS_NOTHING, 0, NULL, NULL},
+    {AS_NET_TYPE, "PTNet", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_PLACE, "marking", MEANS_TOKENS, IN_LABEL, NULL, NULL},
+    /* PIPE */
+    {AS_NET_TYPE, "P/T net", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_PLACE, "capacity", MEANS_CAPACITY, IN_LABEL, NULL, NULL},
+    {IN_TRANSITION, "timed", MEANS_TIMED, IN_LABEL, NULL, NULL},
+    {IN_TRANSITION, "priority", MEANS_PRIORITY, IN_LABEL, NULL, NULL},
+    {IN_TRANSITION, "orientation", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_TRANSITION, "rate", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_TRANSITION, "infiniteServer", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_ARC, "arcpath", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_NET, "token", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_NET, "tokenclass", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_NET, "labels", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_NET, "definition", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_NET, "rateparameter", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_NET, "stategroup", MEANS_NOTHING, 0, NULL, NULL},
+    {NODES | IN_ARC, "tagged", MEANS_UNMODELLED, 0, "a tagged token", "|false|"},
+    {AS_TOOL, "PIPE", MEANS_NOTHING, 0, NULL, NULL},
+    /* ProM and pm4py */
+    {IN_ARC, "arctype", MEANS_TYPE, IN_LABEL, NULL, NULL},
+    {IN_NET, "finalmarkings", MEANS_FINALS, IN_FINALS, NULL, NULL},
+    {IN_FINALS, "@idref", MEANS_STRUCTURE, 0, NULL, NULL},
+    {IN_FINALS, "marking", MEANS_PART, IN_FINALS, NULL, NULL},
+    {IN_FINALS, "place", MEANS_PART, IN_FINALS, NULL, NULL},
+    {IN_PLACE, "finalMarking", MEANS_FINAL_TOKENS, IN_LABEL, NULL, NULL},
+    {IN_TRANSITION, "@guard", MEANS_UNMODELLED, 0, "a data guard", "|true|"},
+    {IN_TRANSITION, "guard", MEANS_UNMODELLED, 0, "a data guard", "|true|"},
+    {IN_TRANSITION, "@invisible", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_TRANSITION, "readVariable", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_TRANSITION, "writeVariable", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_NET, "variables", MEANS_NOTHING, 0, NULL, NULL},
+    {AS_TOOL, "ProM", MEANS_NOTHING, 0, NULL, NULL},
+    {AS_TOOL, "StochasticPetriNet", MEANS_TOOL, 0, NULL, NULL},
+    {IN_TOOL, "priority", MEANS_STRUCTURE, 0, NULL, NULL},
+    {IN_TOOL, "distributionType", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_TOOL, "distributionParameters", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_TOOL, "trainingData", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_TOOL, "invisible", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_TOOL, "weight", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_TOOL, "timeUnit", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_TOOL, "executionPolicy", MEANS_NOTHING, 0, NULL, NULL},
+    /* WoPeD: its operators are saved as ordinary transitions */
+    {AS_TOOL, "WoPeD", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_NET, "net", MEANS_UNMODELLED, 0, "a subprocess", NULL},
+    /* Yasper */
+    {AS_NET_TYPE, "epnml-1.1", MEANS_NOTHING, 0, NULL, NULL},
+    {AS_NET_TYPE, "epnml11", MEANS_NOTHING, 0, NULL, NULL},
+    {AS_SPACE, "http://www.yasper.org/", MEANS_NOTHING, 0, NULL, NULL},
+    {AS_TOOL, "Yasper", MEANS_NOTHING, 0, NULL, NULL},
+    {ANYWHERE, "description", MEANS_NOTHING, 0, NULL, NULL},
+    {AS_ARC_TYPE, "biflow", MEANS_READ, 0, NULL, NULL},
+    {AS_NODE_TYPE, "AND", MEANS_NOTHING, 0, NULL, NULL},
+    {AS_NODE_TYPE, "channel", MEANS_NOTHING, 0, NULL, NULL},
+    {AS_NODE_TYPE, "XOR", MEANS_UNMODELLED, 0, "an XOR transition", NULL},
+    {AS_NODE_TYPE, "store", MEANS_UNMODELLED, 0, "a data store", NULL},
+    /* Tina */
+    {AS_NET_TYPE, "tpn", MEANS_NOTHING, 0, NULL, NULL},
+    {AS_TOOL, "Tina", MEANS_NOTHING, 0, NULL, NULL},
+    {NODES, "label", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_TRANSITION, "delay", MEANS_UNMODELLED, 0, "a time interval", "|[0,inf)|"},
+    {AS_ARC_TYPE, "test", MEANS_READ, 0, NULL, NULL},
+    {AS_ARC_TYPE, "stopwatch", MEANS_UNMODELLED, 0, "a stopwatch arc", NULL},
+    {AS_ARC_TYPE, "stopwatch-inhibitor", MEANS_UNMODELLED, 0, "a stopwatch arc", NULL},
+    /* TAPAAL */
+    {NODES, "@name", MEANS_NAME, 0, NULL, NULL},
+    {IN_PLACE, "@initialMarking", MEANS_TOKENS, 0, NULL, NULL},
+    {IN_ARC, "@weight", MEANS_WEIGHT, 0, NULL, NULL},
+    {IN_ARC, "@inscription", MEANS_WEIGHT, 0, NULL, NULL},
+    {IN_ARC, "@type", MEANS_TYPE, 0, NULL, NULL},
+    {IN_TRANSITION, "@priority", MEANS_PRIORITY, 0, NULL, NULL},
+    {IN_PLACE, "@capacity", MEANS_CAPACITY, 0, NULL, NULL},
+    {IN_NET, "inputArc", MEANS_ARC, IN_ARC, NULL, NULL},
+    {IN_NET, "outputArc", MEANS_ARC, IN_ARC, NULL, NULL},
+    {IN_NET, "inhibitorArc", MEANS_ARC, IN_ARC, NULL, NULL},
+    {AS_ARC_TYPE, "timed", MEANS_ARC, 0, NULL, NULL},
+    {AS_ARC_TYPE, "tapnInhibitor", MEANS_INHIBITOR, 0, NULL, NULL},
+    {AS_ARC_TYPE, "inhibitorArc", MEANS_INHIBITOR, 0, NULL, NULL},
+    {IN_PLACE, "@invariant", MEANS_UNMODELLED, 0, "an age invariant", "|< inf|<inf|"},
+    {IN_TRANSITION, "@urgent", MEANS_UNMODELLED, 0, "an urgent transition", "|false|"},
+    {IN_ROOT, "shared-place", MEANS_UNMODELLED, 0, "a node that several nets share", NULL},
+    {IN_ROOT, "shared-transition", MEANS_UNMODELLED, 0, "a node that several nets share", NULL},
+    {IN_ROOT, "query", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_ROOT, "k-bound", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_ROOT, "feature", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_NET, "@active", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_NET, "@name", MEANS_NOTHING, 0, NULL, NULL},
+    {NODES | IN_ARC, "@positionX", MEANS_NOTHING, 0, NULL, NULL},
+    {NODES | IN_ARC, "@positionY", MEANS_NOTHING, 0, NULL, NULL},
+    {NODES | IN_ARC, "@nameOffsetX", MEANS_NOTHING, 0, NULL, NULL},
+    {NODES | IN_ARC, "@nameOffsetY", MEANS_NOTHING, 0, NULL, NULL},
+    {NODES | IN_ARC, "@markingOffsetX", MEANS_NOTHING, 0, NULL, NULL},
+    {NODES | IN_ARC, "@markingOffsetY", MEANS_NOTHING, 0, NULL, NULL},
+    {NODES | IN_ARC, "@displayName", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_TRANSITION, "@angle", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_TRANSITION, "@infiniteServer", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_TRANSITION, "@player", MEANS_NOTHING, 0, NULL, NULL},
+    /* GreatSPN */
+    {AS_TOOL, "GreatSPN", MEANS_NOTHING, 0, NULL, NULL},
+    /* Other formats */
+    {AS_FORMAT, ".cpn", MEANS_REFUSED, 0, "CPN Tools", NULL},
+    {AS_FORMAT, "<workspaceElements", MEANS_REFUSED, 0, "CPN Tools", NULL},
+    {AS_FORMAT, ".lola", MEANS_REFUSED, 0, "LoLA", NULL},
+    {AS_FORMAT, ".net", MEANS_REFUSED, 0, "Tina or GreatSPN", NULL},
+    {AS_FORMAT, ".ndr", MEANS_REFUSED, 0, "Tina", NULL},
+    {AS_FORMAT, ".tapn", MEANS_REFUSED, 0, "TAPAAL", NULL},
+    {AS_FORMAT, ".pnpro", MEANS_REFUSED, 0, "GreatSPN", NULL},
+    {AS_FORMAT, "<Snoopy", MEANS_REFUSED, 0, "Snoopy", NULL},
+    {0}};
+
+static bool matches(const struct dialect *row, const char *name) {
+  if (row->where == AS_SPACE)
+    return strncmp(name, row->name, strlen(row->name)) == 0;
+  return (row->where >= AS_TOOL ? strcasecmp : strcmp)(row->name, name) == 0;
+}
+
+const struct dialect *dialect_find(unsigned where, const char *name) {
+  for (const struct dialect *row = table; row->name != NULL; row++)
+    if ((row->where & where) && matches(row, name))
+      return row;
+  return NULL;
+}
+
+const struct dialect *dialect_find_attribute(unsigned where, const char *name) {
+  for (const struct dialect *row = table; row->name != NULL; row++)
+    if ((row->where & where) && row->name[0] == '@' && strcmp(row->name + 1, name) == 0)
+      return row;
+  return NULL;
+}
+
+const struct dialect *dialect_next(const struct dialect *row, unsigned where,
+                                   enum dialect_meaning meaning) {
+  for (row = row == NULL ? table : row + 1; row->name != NULL; row++)
+    if (row->meaning == meaning && (row->where & where))
+      return row;
+  return NULL;
+}
+
+bool dialect_is_opaque(const struct xml_node *node) {
+  if (!xml_is(node, "toolspecific"))
+    return false;
+  const char *tool = xml_attribute(node, "tool");
+  const struct dialect *row = tool == NULL ? NULL : dialect_find(AS_TOOL, tool);
+  return row == NULL || row->meaning != MEANS_TOOL;
+}
+
+static bool begins_with(const struct source *source, const char *root) {
+  const size_t head = source->length < HEAD_BYTES ? source->length : HEAD_BYTES;
+  return memmem(source->text, head, root, strlen(root)) != NULL;
+}
+
+/* TAPAAL's own files have the root element of PNML; elsewhere that outweighs the extension. */
+const char *dialect_other_format(const struct source *source) {
+  const char *dot = strrchr(source->name, '.');
+  const struct dialect *row = dot == NULL ? NULL : dialect_find(AS_FORMAT, dot);
+  if (row != NULL && (strcasecmp(dot, ".tapn") == 0 || !begins_with(source, "<pnml")))
+    return row->what;
+  for (row = NULL; (row = dialect_next(row, AS_FORMAT, MEANS_REFUSED)) != NULL;)
+    if (row->name[0] == '<' && source->text[0] == '<' && begins_with(source, row->name))
+      return row->what;
+  return NULL;
+}

@@ -1,0 +1,41 @@
+/* labels.h - the values of labels, in any dialect, and the account of everything in a file. */
+#ifndef CAIRN_LANG_PNML_LABELS_H
+#define CAIRN_LANG_PNML_LABELS_H
+
+#include "lang/pnml/dialects.h"
+#include "lang/pnml/reader.h"
+
+struct labels {
+  struct reader *reader;
+  struct symmetric_net *net;
+  struct names said;   /* what a warning has named */
+  struct names colour; /* PIPE's classes of tokens that are in use */
+  struct {
+    const char **at;
+    uint32_t n, capacity;
+  } colour_name;
+  const struct symmetric_sort *sort; /* of places that declare none */
+};
+
+struct label {
+  const char *text;            /* NULL: there is no such label, or it is empty */
+  const struct xml_node *node; /* for messages */
+  bool is_standard;            /* in a spelling that every release has read */
+};
+
+/* Looks up every element and attribute of the root and of its first net, and reports those that
+ * are unknown or not modelled. Then chooses `sort`. */
+void labels_account(struct labels *, const struct xml_node *root);
+/* Notes behaviour that the net will lack. */
+void labels_unmodelled(struct labels *, const struct xml_node *, const char *what);
+
+struct label labels_find(const struct xml_node *, unsigned where, enum dialect_meaning);
+/* From 0 to INT32_MAX; `fallback` if there is no value, or after an error. */
+uint32_t labels_number(struct labels *, struct label, uint32_t fallback);
+/* Adds a number of tokens, or a list such as "Default,1,Red,2", to a sum over `sort`. */
+void labels_tokens(struct labels *, struct label, uint32_t fallback,
+                   const struct symmetric_sort *sort, struct symmetric_sum *);
+/* As in net/net.h. */
+uint32_t labels_rank(struct labels *, const struct xml_node *transition);
+
+#endif

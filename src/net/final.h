@@ -1,0 +1,11 @@
+/* final.h - the markings in which a net may stop. */
+#ifndef CAIRN_NET_FINAL_H
+#define CAIRN_NET_FINAL_H
+
+#include "net/layout.h"
+
+bool final_is_reached(const struct net *, const struct net_layout *, const uint8_t *state);
+/* True if the marking is not final, but has all tokens of a final one. */
+bool final_is_exceeded(const struct net *, const struct net_layout *, const uint8_t *state);
+
+#endif

@@ -1,0 +1,207 @@
+/* pump.c - firing sequences that prove a place unbounded.
+ *
+ * If a sequence leads from a marking to a larger one, it can be fired again from there, and so
+ * on forever (Karp and Miller). That needs more tokens to do no harm: the sequence must neither
+ * reset nor be inhibited by a place that grows, and growth must not enable a transition of a
+ * higher rank. A breadth-first search compares each new marking with its ancestors. It has a
+ * table of its own, because the searches that answer the user need not keep ancestors.
+ */
+#include "net/pump.h"
+
+#include "net/fire.h"
+
+#include "base/array.h"
+#include "base/clock.h"
+
+#include <string.h>
+#include <xxhash.h>
+
+struct node {
+  uint32_t parent, action; /* TS_NONE: the initial marking */
+  uint64_t tokens, least;  /* in counters: of this marking, and the fewest on its path */
+  uint8_t state[];
+};
+
+struct tree {
+  const struct net_model *model;
+  struct budget *budget;
+  size_t size; /* of a node */
+  uint8_t *nodes;
+  uint64_t n, room;
+  uint32_t *table; /* node + 1 */
+  uint64_t slots, work;
+};
+
+uint32_t pump_growth(const struct net_model *m, const uint8_t *low, const uint8_t *high) {
+  uint32_t grows = TS_NONE;
+  for (uint32_t i = 0; i < m->net->n_places; i++) {
+    const uint32_t before = net_tokens(m->layout, i, low),
+                   after = net_tokens(m->layout, i, high);
+    if (after < before)
+      return TS_NONE;
+    if (after > before && grows == TS_NONE)
+      grows = i;
+  }
+  return grows;
+}
+
+static bool grows(const struct net_model *m, const uint8_t *const ends[2], uint32_t place) {
+  return net_tokens(m->layout, place, ends[1]) > net_tokens(m->layout, place, ends[0]);
+}
+
+static bool meets_growth(const struct net_model *m, const uint8_t *const ends[2],
+                         const struct net_arcs *arcs, uint32_t t) {
+  for (uint32_t k = arcs->start[t]; k < arcs->start[t + 1]; k++)
+    if (grows(m, ends, arcs->at[k].place))
+      return true;
+  return false;
+}
+
+static bool stays_disabled(const struct net_model *m, const uint8_t *const ends[2],
+                           const uint8_t *state, uint32_t t) {
+  const struct net_arcs *in = &m->net->in, *below = &m->net->below;
+  for (uint32_t k = in->start[t]; k < in->start[t + 1]; k++)
+    if (net_tokens(m->layout, in->at[k].place, state) < in->at[k].weight &&
+        !grows(m, ends, in->at[k].place))
+      return true;
+  for (uint32_t k = below->start[t]; k < below->start[t + 1]; k++)
+    if (net_tokens(m->layout, below->at[k].place, state) >= below->at[k].weight)
+      return true;
+  return false;
+}
+
+bool pump_repeats(const struct net_model *m, const uint8_t *const low_and_high[2],
+                  const uint8_t *state, uint32_t action) {
+  const struct net *net = m->net;
+  const uint32_t t = m->fire->transition[action];
+  for (uint32_t u = 0; net->has_priorities && u < net->n_transitions; u++)
+    if (net->transition[u].rank > net->transition[t].rank &&
+        !stays_disabled(m, low_and_high, state, u))
+      return false;
+  return !meets_growth(m, low_and_high, &net->below, t) &&
+         !meets_growth(m, low_and_high, &net->reset, t);
+}
+
+/* ---- the search -------------------------------------------------------------------------- */
+
+static struct node *node_at(const struct tree *t, uint64_t i) {
+  return (struct node *)(void *)(t->nodes + i * t->size);
+}
+
+static uint32_t *slot_of(const struct tree *t, const uint8_t *state) {
+  const uint32_t bytes = t->model->layout->bytes;
+  uint64_t at = XXH3_64bits(state, bytes) & (t->slots - 1);
+  while (t->table[at] != 0 && memcmp(node_at(t, t->table[at] - 1)->state, state, bytes) != 0)
+    at = (at + 1) & (t->slots - 1);
+  return &t->table[at];
+}
+
+/* For node n. False if memory ran out. */
+static bool make_room(struct tree *t) {
+  if (t->n == t->room) {
+    uint8_t *more = array_grow(t->budget, BUDGET_OTHER, t->nodes, &t->room, t->size);
+    if (more == NULL)
+      return false;
+    t->nodes = more;
+  }
+  if (2 * t->n < t->slots)
+    return true;
+  budget_free(t->budget, BUDGET_OTHER, t->table, t->slots * sizeof *t->table);
+  t->slots = t->slots == 0 ? 64 : 2 * t->slots;
+  t->table = budget_alloc(t->budget, BUDGET_OTHER, t->slots * sizeof *t->table);
+  for (uint32_t i = 0; t->table != NULL && i < t->n; i++)
+    *slot_of(t, node_at(t, i)->state) = i + 1;
+  return t->table != NULL && t->n < INT32_MAX;
+}
+
+/* Node n has its state. False if that is known. */
+static bool add_node(struct tree *t, uint32_t parent, uint32_t action) {
+  const struct net_layout *layout = t->model->layout;
+  struct node *node = node_at(t, t->n);
+  uint32_t *slot = slot_of(t, node->state);
+  t->work += 1 + layout->bytes / 64;
+  if (*slot != 0)
+    return false;
+  *slot = (uint32_t)++t->n;
+  t->work += layout->n_slots / 8;
+  *node = (struct node){.parent = parent, .action = action};
+  for (uint32_t i = 0; i < layout->n_slots; i++)
+    if (!layout->slot[i].is_unit)
+      node->tokens += net_tokens(layout, layout->slot[i].place[0], node->state);
+  const uint64_t before = parent == TS_NONE ? UINT64_MAX : node_at(t, parent)->least;
+  node->least = before < node->tokens ? before : node->tokens;
+  return true;
+}
+
+static bool path_repeats(struct tree *t, const struct node *low, const struct node *high) {
+  const uint8_t *const ends[2] = {low->state, high->state};
+  for (const struct node *at = high; at != low; at = node_at(t, at->parent), t->work++)
+    if (!pump_repeats(t->model, ends, node_at(t, at->parent)->state, at->action))
+      return false;
+  return true;
+}
+
+/* Compares the newest node with its ancestors. */
+static bool ends_pump(struct tree *t, struct pump *pump) {
+  const struct node *high = node_at(t, t->n - 1), *low = high;
+  for (pump->n_repeated = 1; low->parent != TS_NONE && low->least < high->tokens;
+       pump->n_repeated++) {
+    low = node_at(t, low->parent);
+    t->work++;
+    pump->place =
+        low->tokens < high->tokens ? pump_growth(t->model, low->state, high->state) : TS_NONE;
+    if (pump->place != TS_NONE && path_repeats(t, low, high))
+      return true;
+  }
+  return false;
+}
+
+static bool write_path(const struct tree *t, struct pump *pump) {
+  const struct node *const last = node_at(t, t->n - 1);
+  uint32_t n = 0;
+  for (const struct node *at = last; at->parent != TS_NONE; at = node_at(t, at->parent))
+    n++;
+  pump->n_events = n;
+  pump->event = budget_alloc(t->budget, BUDGET_OTHER, (n + (size_t)1) * sizeof *pump->event);
+  for (const struct node *at = last; pump->event != NULL && n > 0; at = node_at(t, at->parent))
+    pump->event[--n] = (struct ts_event){at->action, 0};
+  return pump->event != NULL;
+}
+
+/* True if a successor of node i ends a pump. */
+static bool expand(struct tree *t, uint32_t i, struct pump *pump) {
+  struct ts_event cursor = {0, 0};
+  for (int32_t more = 1; more != 0;) {
+    if (!make_room(t)) {
+      t->work = UINT64_MAX;
+      return false;
+    }
+    struct ts_edge edge;
+    struct ts_batch batch = {.edge = &edge, .rows = node_at(t, t->n)->state, .capacity = 1};
+    more = fire_successors(t->model->fire, node_at(t, i)->state, &cursor, NULL, &batch);
+    if (batch.n > 0 && edge.kind == TS_FINE && add_node(t, i, edge.event.action) &&
+        ends_pump(t, pump))
+      return true;
+  }
+  return false;
+}
+
+bool pump_find(const struct net_model *m, uint64_t work, double deadline, struct pump *pump) {
+  struct tree t = {.model = m,
+                   .budget = arena_budget(m->net->arena),
+                   .size = sizeof(struct node) + m->layout->bytes};
+  bool found = false;
+  if (make_room(&t)) {
+    ts_code(&m->ts)->initial(&m->ts, 0, node_at(&t, 0)->state);
+    add_node(&t, TS_NONE, TS_NONE);
+  }
+  for (uint32_t i = 0; i < t.n && t.work < work && !found; i++) {
+    if (i % 256 == 255 && (clock_stop_requested() || (deadline > 0 && clock_now() >= deadline)))
+      break;
+    found = expand(&t, i, pump);
+  }
+  found = found && write_path(&t, pump);
+  array_free(t.budget, BUDGET_OTHER, t.nodes, t.room * t.size);
+  budget_free(t.budget, BUDGET_OTHER, t.table, t.slots * sizeof *t.table);
+  return found;
+}

@@ -1,0 +1,63 @@
+/* terminal.c - soundness, liveness and reversibility. See terminal.h. */
+#include "net/terminal.h"
+
+#include "net/final.h"
+
+#include <string.h>
+
+static void list_all(const struct terminal *t, struct terminal_unseen *unseen, unsigned when) {
+  unseen->n = t->asked & when ? t->model->net->n_transition_groups : 0;
+  for (uint32_t i = 0; i < unseen->n; i++)
+    unseen->group[i] = i;
+}
+
+static void strike_enabled(const struct terminal *t, struct terminal_unseen *unseen,
+                           const uint8_t *state) {
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < unseen->n; i++)
+    if (!net_group_enabled(t->model, unseen->group[i], state))
+      unseen->group[n++] = unseen->group[i];
+  unseen->n = n;
+}
+
+static void begin_component(struct terminal *t) {
+  t->has_final = !(t->asked & TERMINAL_SOUND);
+  t->has_initial = !(t->asked & TERMINAL_REVERSIBLE);
+  list_all(t, &t->here, TERMINAL_LIVE);
+}
+
+void terminal_open(struct terminal *t, const struct net_model *model, unsigned asked) {
+  const struct net *net = model->net;
+  uint8_t *initial = arena_alloc(net->arena, model->layout->bytes + 8u);
+  ts_code(&model->ts)->initial(&model->ts, 0, initial);
+  *t = (struct terminal){.model = model, .asked = asked, .initial = initial};
+  t->anywhere.group = ARENA_ARRAY(net->arena, net->n_transition_groups, uint32_t);
+  t->here.group = ARENA_ARRAY(net->arena, net->n_transition_groups, uint32_t);
+  list_all(t, &t->anywhere, TERMINAL_SOUND);
+  begin_component(t);
+}
+
+void terminal_add(struct terminal *t, const uint8_t *state) {
+  const struct net_model *m = t->model;
+  t->has_final = t->has_final || final_is_reached(m->net, m->layout, state);
+  t->has_initial = t->has_initial || memcmp(state, t->initial, m->layout->bytes) == 0;
+  strike_enabled(t, &t->here, state);
+}
+
+uint32_t terminal_judge(struct terminal *t) {
+  const uint32_t flaw = !t->has_final     ? TS_NO_COMPLETION
+                        : t->here.n > 0   ? TS_FLAWS * t->here.group[0] + TS_NOT_LIVE
+                        : !t->has_initial ? TS_NOT_REVERSIBLE
+                                          : TS_NONE;
+  begin_component(t);
+  return flaw;
+}
+
+bool terminal_survey(struct terminal *t, const uint8_t *state) {
+  strike_enabled(t, &t->anywhere, state);
+  return t->anywhere.n > 0;
+}
+
+uint32_t terminal_judge_all(const struct terminal *t) {
+  return t->anywhere.n > 0 ? TS_FLAWS * t->anywhere.group[0] + TS_NEVER_FIRES : TS_NONE;
+}

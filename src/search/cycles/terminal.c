@@ -1,0 +1,196 @@
+/* terminal.c - the terminal strongly connected components: those that no event leaves.
+ *
+ * All states are visited breadth-first. Then Tarjan's algorithm fires them again, so no arc is
+ * kept but those on its stack. Of the components with a flaw, the one with the earliest state
+ * is reported, and the parents give a shortest trail to that state.
+ */
+#include "search/engine.h"
+
+#include "search/cycles/region.h"
+
+#include "base/array.h"
+
+#define DONE UINT32_MAX
+
+struct numbers {
+  uint32_t *at;
+  uint64_t n, room;
+};
+
+struct frame {      /* a state on the path */
+  uint64_t targets; /* where those that it has yet to try begin */
+  uint32_t rank, low;
+  bool leaves; /* an event from here or below leads into a complete component */
+};
+
+struct analysis {
+  struct worker *worker;
+  const struct search_terminal *asked;
+  struct region region;
+  uint32_t *rank; /* [state]: 0 if unseen, its position in `live` plus 1, or DONE */
+  struct numbers live, targets;
+  struct frame *frame;
+  uint64_t depth, frames_room;
+  uint32_t flaw, flawed; /* the best so far, and the first state of its component */
+};
+
+static uint64_t itself(void *context, uint64_t number) {
+  (void)context;
+  return number;
+}
+
+static bool push(struct analysis *a, struct numbers *list, uint64_t number) {
+  if (list->n == list->room) {
+    uint32_t *more =
+        array_grow(a->worker->search->budget, BUDGET_OPEN, list->at, &list->room, sizeof *more);
+    if (more == NULL)
+      return false;
+    list->at = more;
+  }
+  list->at[list->n++] = (uint32_t)number;
+  return true;
+}
+
+/* Takes an event from the top of the path to a state that was seen before. */
+static void meet(struct analysis *a, uint32_t rank) {
+  struct frame *top = &a->frame[a->depth - 1];
+  top->leaves |= rank == DONE;
+  top->low = rank < top->low ? rank : top->low;
+}
+
+static bool note_target(void *context, uint64_t from, uint64_t to, const uint8_t *row,
+                        uint32_t length, const struct ts_edge *edge) {
+  struct analysis *a = context;
+  (void)from, (void)row, (void)length, (void)edge;
+  if (a->rank[to] == 0)
+    return push(a, &a->targets, to);
+  meet(a, a->rank[to]);
+  return true;
+}
+
+static bool enter(struct analysis *a, uint32_t state) {
+  if (a->depth == a->frames_room) {
+    struct frame *more = array_grow(a->worker->search->budget, BUDGET_OPEN, a->frame,
+                                    &a->frames_room, sizeof *more);
+    if (more == NULL)
+      return false;
+    a->frame = more;
+  }
+  if (!push(a, &a->live, state))
+    return false;
+  const uint32_t rank = a->rank[state] = (uint32_t)a->live.n;
+  a->frame[a->depth++] = (struct frame){a->targets.n, rank, rank, false};
+  return region_expand(&a->region, state, note_target, a);
+}
+
+static const uint8_t *state_of(struct analysis *a, uint64_t state) {
+  struct worker *w = a->worker;
+  if (++w->clock.work >= w->clock.next)
+    worker_check_limits(w);
+  w->search->store_kind->get(w->store, state, a->region.row);
+  return a->region.row;
+}
+
+/* The component is the live states from this position on. */
+static void judge(struct analysis *a, uint64_t from) {
+  uint32_t first = DONE;
+  for (uint64_t i = from; i < a->live.n && !a->worker->search->stop; i++) {
+    first = a->live.at[i] < first ? a->live.at[i] : first;
+    a->asked->add(a->asked->context, state_of(a, a->live.at[i]));
+  }
+  const uint32_t flaw = a->worker->search->stop ? TS_NONE : a->asked->judge(a->asked->context);
+  if (flaw != TS_NONE && first < a->flawed) {
+    a->flaw = flaw;
+    a->flawed = first;
+  }
+}
+
+static void leave(struct analysis *a) {
+  const struct frame top = a->frame[--a->depth];
+  const bool is_root = top.low == top.rank;
+  if (is_root && !top.leaves)
+    judge(a, top.rank - 1);
+  while (is_root && a->live.n >= top.rank)
+    a->rank[a->live.at[--a->live.n]] = DONE;
+  if (a->depth > 0) {
+    meet(a, is_root ? DONE : top.low);
+    a->frame[a->depth - 1].leaves |= top.leaves;
+  }
+}
+
+/* False if memory ran out or the search has to stop. */
+static bool find_components(struct analysis *a, uint32_t start) {
+  bool fine = enter(a, start);
+  while (fine && a->depth > 0) {
+    if (a->targets.n == a->frame[a->depth - 1].targets) {
+      leave(a);
+      continue;
+    }
+    const uint32_t to = a->targets.at[--a->targets.n];
+    if (a->rank[to] == 0)
+      fine = enter(a, to);
+    else
+      meet(a, a->rank[to]);
+  }
+  return fine;
+}
+
+static void judge_all(struct analysis *a) {
+  const struct search *s = a->worker->search;
+  uint64_t i = 0;
+  while (i < a->region.n && !s->stop && a->asked->survey(a->asked->context, state_of(a, i)))
+    i++;
+  a->flaw = s->stop ? TS_NONE : a->asked->judge_all(a->asked->context);
+  a->flawed = 0;
+}
+
+/* False if memory ran out. */
+static bool analyse(struct analysis *a) {
+  struct budget *budget = a->worker->search->budget;
+  const size_t bytes = a->region.n * sizeof *a->rank;
+  a->rank = a->region.n < DONE ? budget_alloc(budget, BUDGET_OTHER, bytes) : NULL;
+  bool fine = a->rank != NULL && region_open(&a->region, a->worker);
+  for (uint32_t i = 0; fine && i < a->region.n; i++)
+    fine = a->rank[i] != 0 || find_components(a, i);
+  if (fine && a->flaw == TS_NONE)
+    judge_all(a);
+  region_close(&a->region);
+  budget_free(budget, BUDGET_OTHER, a->rank, bytes);
+  array_free(budget, BUDGET_OPEN, a->live.at, a->live.room * sizeof *a->live.at);
+  array_free(budget, BUDGET_OPEN, a->targets.at, a->targets.room * sizeof *a->targets.at);
+  array_free(budget, BUDGET_OPEN, a->frame, a->frames_room * sizeof *a->frame);
+  return fine || a->worker->search->stop;
+}
+
+/* After an error or a limit some states may be missing, and components would mean nothing. */
+static void run_terminal(struct worker *w) {
+  struct search *s = w->search;
+  engine_explore_run(w);
+  if (s->result->limit != SEARCH_NO_LIMIT || s->result->error.kind != SEARCH_NO_ERROR)
+    return;
+  struct analysis a = {.worker = w,
+                       .asked = s->options->terminal,
+                       .region = {.n = w->figures.stored, .name = itself, .index = itself},
+                       .flaw = TS_NONE,
+                       .flawed = DONE};
+  if (!analyse(&a))
+    search_limit(s, SEARCH_MEMORY);
+  if (a.flaw == TS_NONE)
+    return;
+  w->figures.errors++;
+  s->result->error = (struct search_error){
+      .kind = search_flaw_error(a.flaw), .index = a.flaw, .trail.initial = TS_NONE};
+  s->found = (struct search_found){.number = a.flawed, .event = {TS_NONE, TS_NONE}};
+}
+
+static bool keeps_number(struct worker *w, const struct engine_moved *state) {
+  (void)w;
+  return state->ref == state->old_ref;
+}
+
+const struct engine engine_terminal = {
+    .name = "terminal",
+    .summary = "breadth-first search, then the terminal strongly connected components",
+    .needs = ENGINE_ORDER | ENGINE_GETS | ENGINE_NUMBERS | ENGINE_AFTER,
+    .run = run_terminal,
+    .moved = keeps_number};
