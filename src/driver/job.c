@@ -378,7 +378,7 @@ static bool starts_again(struct job *job, struct attempt *a, bool counts) {
   else if (counts && judge_merging(l, &a->search, &a->result))
     job->is_unmerged = true;
   else if (counts)
-    return widen_counters(job, a);
+    return widen_counters(a, job->deadline, &job->places);
   else if (a->result.limit == SEARCH_PLACES && native_more_places(l->model) > job->places)
     job->places = native_more_places(l->model);
   if (loaded_is_compiled(l) &&
@@ -460,7 +460,7 @@ uint64_t job_search(struct job *job, const struct job_request *asked) {
       retire_first(job);
     bool fine = set_limits(job, request, a);
     *running = a;
-    const bool counts = fine && widen_search(job, a, request->is_tentative);
+    const bool counts = fine && widen_search(a, request->is_tentative, job->deadline);
     fine &= a->failure.status == 0;
     if (fine && a->result.limit == SEARCH_UNREADABLE)
       fine = job_refuse(job, sink_why(job->checkpoint->sink));

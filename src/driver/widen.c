@@ -55,12 +55,12 @@ static void report(struct attempt *a, const struct pump *pump) {
   a->outcome.shape = a->system.base->shape;
 }
 
-bool widen_search(const struct job *job, struct attempt *a, bool is_tentative) {
+bool widen_search(struct attempt *a, bool is_tentative, double deadline) {
   const struct net_model *net = may_overflow(a);
   struct search_result *r = &a->result;
   struct pump pump = {0};
   const bool is_known =
-      net != NULL && asks_no_more(a) && pump_find(net, FIRST_WORK, job->deadline, &pump);
+      net != NULL && asks_no_more(a) && pump_find(net, FIRST_WORK, deadline, &pump);
   if (is_known)
     a->search.limit.states = FEW_STATES;
   const bool counts = attempt_search(a, is_tentative);
@@ -73,8 +73,8 @@ bool widen_search(const struct job *job, struct attempt *a, bool is_tentative) {
   const bool needs_proof = net != NULL && counts && r->limit != SEARCH_ANSWERED &&
                            (is_open || r->error.kind == SEARCH_MODEL_ERROR);
   if (needs_proof &&
-      (is_known || pump_find(net, LEAST_WORK + (is_open ? 0 : WORK_FACTOR * r->work),
-                             job->deadline, &pump)))
+      (is_known ||
+       pump_find(net, LEAST_WORK + (is_open ? 0 : WORK_FACTOR * r->work), deadline, &pump)))
     report(a, &pump);
   else if (is_known)
     budget_free(a->plan->loaded->budget, BUDGET_OTHER, pump.event,
@@ -83,24 +83,23 @@ bool widen_search(const struct job *job, struct attempt *a, bool is_tentative) {
 }
 
 /* With --keep-going, an earlier error hides the overflows of an unbounded net. */
-static bool is_unbounded(const struct job *job, const struct attempt *a) {
+static bool is_unbounded(const struct attempt *a, double deadline) {
   struct pump pump;
   if (a->result.error.kind == SEARCH_UNBOUNDED || a->result.error.kind == SEARCH_MODEL_ERROR)
     return a->result.error.kind == SEARCH_UNBOUNDED;
-  if (!pump_find(may_overflow(a), LEAST_WORK + WORK_FACTOR * a->result.work, job->deadline,
-                 &pump))
+  if (!pump_find(may_overflow(a), LEAST_WORK + WORK_FACTOR * a->result.work, deadline, &pump))
     return false;
   budget_free(a->plan->loaded->budget, BUDGET_OTHER, pump.event,
               (pump.n_events + (size_t)1) * sizeof *pump.event);
   return true;
 }
 
-bool widen_counters(struct job *job, const struct attempt *a) {
-  struct pilot *pilot = &job->plan->methods.pilot;
+bool widen_counters(const struct attempt *a, double deadline, uint32_t *chosen) {
+  struct pilot *pilot = &a->plan->methods.pilot;
   const uint32_t bits = a->variant->key.places == 0 ? 16 : 2 * a->variant->key.places;
-  if (may_overflow(a) == NULL || !has_overflowed(a) || bits > 32 || is_unbounded(job, a))
+  if (may_overflow(a) == NULL || !has_overflowed(a) || bits > 32 || is_unbounded(a, deadline))
     return false;
-  job->places = bits > job->places ? bits : job->places;
+  *chosen = bits > *chosen ? bits : *chosen;
   if (pilot->stage != PILOT_NONE) { /* its observations are of the old layout */
     pilot_close(pilot);
     pilot->stage = PILOT_DUE;

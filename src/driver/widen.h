@@ -5,12 +5,12 @@
 #ifndef CAIRN_DRIVER_WIDEN_H
 #define CAIRN_DRIVER_WIDEN_H
 
-#include "driver/job.h"
+#include "driver/attempt.h"
 
 /* attempt_search(). If that ends at an overflow or for lack of memory, and a firing sequence
  * proves a place unbounded, this becomes the error of the result. */
-bool widen_search(const struct job *, struct attempt *, bool is_tentative);
-/* True if the search has to start again with wider counters, which are then chosen. */
-bool widen_counters(struct job *, const struct attempt *);
+bool widen_search(struct attempt *, bool is_tentative, double deadline);
+/* True if the search has to start again with wider counters, whose bits are then in *chosen. */
+bool widen_counters(const struct attempt *, double deadline, uint32_t *chosen);
 
 #endif

@@ -90,6 +90,8 @@ def compare(cairn, net, graph, way, name):
     if done.returncode == 2 and ("it has reset arcs" in done.stderr or "it has priorities" in done.stderr):
         way, done = [], run("check", "m.pnml", "--json", "-", "--self-check")
     a = json.loads(done.stdout)
+    if "led back to the stack" in (a["limit"] or ""):  # this reduction does not accept cycles
+        way, a = [], json.loads(run("check", "m.pnml", "--json", "-").stdout)
     assert a["verdict"] == "verified" or a["guarantee"] == "probable", done.stderr
     assert a["deadlocks"] == sum(not graph[m] and m != net.final for m in graph) or "sweep-line" in way, "deadlocks"
     if "por" not in way:

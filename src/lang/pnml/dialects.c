@@ -208,10 +208,7 @@ const struct dialect *dialect_next(const struct dialect *row, unsigned where,
   return NULL;
 }
 
-bool dialect_is_opaque(const struct xml_node *node) {
-  if (!xml_is(node, "toolspecific"))
-    return false;
-  const char *tool = xml_attribute(node, "tool");
+bool dialect_is_opaque(const char *tool) {
   const struct dialect *row = tool == NULL ? NULL : dialect_find(AS_TOOL, tool);
   return row == NULL || row->meaning != MEANS_TOOL;
 }

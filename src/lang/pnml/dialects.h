@@ -2,7 +2,7 @@
 #ifndef CAIRN_LANG_PNML_DIALECTS_H
 #define CAIRN_LANG_PNML_DIALECTS_H
 
-#include "lang/pnml/xml.h"
+#include "base/source.h"
 
 enum dialect_where {              /* what a name is */
                      IN_ROOT = 1, /* an element or attribute in <pnml>, */
@@ -68,8 +68,8 @@ const struct dialect *dialect_find_attribute(unsigned where, const char *name);
 const struct dialect *dialect_next(const struct dialect *row, unsigned where,
                                    enum dialect_meaning);
 
-/* True for a <toolspecific> whose contents are of no use. */
-bool dialect_is_opaque(const struct xml_node *);
+/* True if the <toolspecific> of this tool, which may be NULL, holds nothing that is read. */
+bool dialect_is_opaque(const char *tool);
 /* The tool, if the file is a net in another format than PNML; else NULL. */
 const char *dialect_other_format(const struct source *);
 

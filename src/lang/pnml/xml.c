@@ -185,7 +185,7 @@ static void start_element(void *context, const xmlChar *name, const xmlChar *pre
   } else {
     r->root = node;
   }
-  if (dialect_is_opaque(node))
+  if (xml_is(node, "toolspecific") && dialect_is_opaque(xml_attribute(node, "tool")))
     r->skipped++;
   else
     r->level[r->depth++] = (struct level){node, &node->child};
