@@ -8,7 +8,7 @@
 #include "net/pump.h"
 
 enum {
-  FIRST_WORK = 1 << 16, /* of the look before a search */
+  FIRST_WORK = 1 << 14, /* of the look before a search */
   LEAST_WORK = 1 << 20, /* of the one after it, */
   WORK_FACTOR = 8,      /* beside this multiple of the search's own */
   FEW_STATES = 1000     /* of a search whose verdict is known */

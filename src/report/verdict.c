@@ -181,7 +181,7 @@ bool outcome_deadlocks(const struct outcome *run, uint64_t *n) {
       *n = run->claim[i].deadlocks;
       return true;
     }
-  return run->result != NULL && run->shape->product_of == NULL;
+  return run->result != NULL && run->n_claims == 0 && run->shape->product_of == NULL;
 }
 
 uint64_t outcome_reached(const struct search_figures *f) {
