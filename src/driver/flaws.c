@@ -52,9 +52,9 @@ const char *flaws_attach(struct flaws *f, const struct loaded *l,
                                       "soundness, liveness, reversibility"};
   const uint64_t property = l->o->value[OPTION_PROPERTY].number;
   f->is_query = l->o->value[OPTION_QUERIES].given;
-  const unsigned asked = (property & OPTIONS_SOUND ? TERMINAL_SOUND : 0u) |
+  const unsigned asked = ((property & OPTIONS_SOUND) ? TERMINAL_SOUND : 0u) |
                          ((property & OPTIONS_LIVE) || f->is_query ? TERMINAL_LIVE : 0u) |
-                         (property & OPTIONS_REVERSIBLE ? TERMINAL_REVERSIBLE : 0u);
+                         ((property & OPTIONS_REVERSIBLE) ? TERMINAL_REVERSIBLE : 0u);
   terminal_open(&f->terminal, loaded_net(l), asked);
   f->asked = (struct search_terminal){f, add, judge, survey, judge_all};
   search->terminal = &f->asked;

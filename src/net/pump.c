@@ -33,16 +33,16 @@ struct tree {
 };
 
 uint32_t pump_growth(const struct net_model *m, const uint8_t *low, const uint8_t *high) {
-  uint32_t grows = TS_NONE;
+  uint32_t grown = TS_NONE;
   for (uint32_t i = 0; i < m->net->n_places; i++) {
     const uint32_t before = net_tokens(m->layout, i, low),
                    after = net_tokens(m->layout, i, high);
     if (after < before)
       return TS_NONE;
-    if (after > before && grows == TS_NONE)
-      grows = i;
+    if (after > before && grown == TS_NONE)
+      grown = i;
   }
-  return grows;
+  return grown;
 }
 
 static bool grows(const struct net_model *m, const uint8_t *const ends[2], uint32_t place) {
@@ -176,7 +176,7 @@ static bool expand(struct tree *t, uint32_t i, struct pump *pump) {
       t->work = UINT64_MAX;
       return false;
     }
-    struct ts_edge edge;
+    struct ts_edge edge = {0};
     struct ts_batch batch = {.edge = &edge, .rows = node_at(t, t->n)->state, .capacity = 1};
     more = fire_successors(t->model->fire, node_at(t, i)->state, &cursor, NULL, &batch);
     if (batch.n > 0 && edge.kind == TS_FINE && add_node(t, i, edge.event.action) &&

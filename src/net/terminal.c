@@ -6,7 +6,7 @@
 #include <string.h>
 
 static void list_all(const struct terminal *t, struct terminal_unseen *unseen, unsigned when) {
-  unseen->n = t->asked & when ? t->model->net->n_transition_groups : 0;
+  unseen->n = (t->asked & when) != 0 ? t->model->net->n_transition_groups : 0;
   for (uint32_t i = 0; i < unseen->n; i++)
     unseen->group[i] = i;
 }
