@@ -54,6 +54,7 @@ static bool print_steps(struct showing *s) {
   steps.full = s->o->value[OPTION_FULL].given;
   steps.n_events = trail->n_events;
   steps.n_cycle = trail->n_cycle;
+  steps.grows = s->run->error->kind == SEARCH_UNBOUNDED;
   const bool quiet = s->o->value[OPTION_QUIET].given;
   if (!quiet)
     print_heading(s);

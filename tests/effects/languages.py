@@ -96,6 +96,8 @@ CASES = [
     (["--claim-file", "missing"], [], MODELS), (["--link", "-lm"], [], MODELS),
     (["--include", "."], [], {"dve": DVE, "pnml": NET, "c": C}),
     (["--queries", "OneSafe"], [], MODELS), (["--token-bits", "16"], LESS, MODELS), (SWEEP, SAFETY + LESS, MODELS),
+    (["--underlying-net"], [], {**MODELS, "pnml": NET.replace('id="t"', 'id="t" guard="x"')}),
+    *((["--property", name], [], {**MODELS, "pnml": STUCK["pnml"]}) for name in ("sound", "live", "reversible")),
     (["--order", "best:x"], SAFETY + LESS, MODELS),
 ]
 SEARCHES = """--plan --plan-after --junit --order --action-order --store --forget --max-visits --allow-lossy --move-after --runs --threads --mpi --max-errors --all-trails --keep-going --memory --time --checkpoint --resume
