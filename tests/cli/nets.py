@@ -700,6 +700,43 @@ def check_what_editors_save(t):
     t.error("check", t.file("m.lola", "PLACE p;"), says="export it as PNML")
 
 
+def check_bare_values_beside_graphics(t):
+    for label in ("3<graphics><offset/></graphics>", "<graphics/>3", '3<toolspecific tool="PIPE"/>'):
+        t.file("m.pnml", COUNTER.replace("<text>1</text>", label))
+        assert t.check("m.pnml")["states"]["stored"] == 4, label
+
+
+def check_nothing_is_dropped_silently(t):
+    tool = '<transition id="t"><toolspecific tool="%s" %s>%s</toolspecific>'
+    for text, name in ((COUNTER.replace("<text>1</text>", "<structure><one/></structure>"), "structure"),
+                       (COUNTER.replace("<text>1</text>", "<text><b>1</b></text>"), "b"),
+                       (COUNTER.replace('<transition id="t">', tool % ("ProM", "", "<odd/>")), "odd"),
+                       (COUNTER.replace('<transition id="t">', tool % ("PIPE", 'odd="1"', "")), "odd"),
+                       (COUNTER.replace('<transition id="t">', tool % ("Tina", "", "<priority/>")), "priority"),
+                       (RING.replace("<successor>", '<successor by="2">'), "by")):
+        assert f"'{name}' in <" in t.run("check", t.file("m.pnml", text)).stderr, text
+    t.file("m.pnml", COUNTER.replace('<transition id="t">', tool % ("WoPeD", 'version="1"', "<time>0</time>")))
+    assert "warning" not in t.run("check", "m.pnml").stderr
+
+
+def check_stochastic_priorities(t):
+    choice = net(place("p", 1) + place("q") + transition("t") + transition("u") + arc("p", "t") + arc("p", "u") +
+                 arc("u", "q"))
+    for data in ('priority="1">', 'distributionType="IMMEDIATE">', '><property key="priority">1</property>',
+                 '><property key="distributionType">IMMEDIATE</property>'):
+        t.file("m.pnml", choice.replace('id="t">', f'id="t"><toolspecific tool="StochasticPetriNet" {data}</toolspecific>'))
+        assert t.check("m.pnml", "--invariant", "q == 0")["states"]["stored"] == 2, data
+
+
+def check_paths_of_workflow_nets(t):
+    line = place("i") + place("o") + transition("t") + arc("i", "t") + arc("t", "o")
+    assert "warning" not in t.run("check", t.file("m.pnml", net(line)), "--property", "sound").stderr
+    t.file("m.pnml", net(line + transition("u")))
+    assert "from the initial marking to 'u'" in t.run("check", "m.pnml", "--property", "sound").stderr
+    t.file("m.pnml", net(line + transition("u") + arc("i", "u")))
+    assert "from 'u' to a final marking" in t.run("check", "m.pnml", "--property", "sound", status=1).stderr
+
+
 def check_what_transitions_lack(t):
     t.file("m.pnml", net(place("p", 1) + place("q") + place("r") + transition("go") + arc("p", "go") + arc("go", "q")
                          + transition("pair") + arc("q", "pair", 2) + arc("pair", "r") + transition("both")

@@ -15,12 +15,15 @@ enum dialect_where {              /* what a name is */
                      IN_TOOL = 128,  /* in the <toolspecific> of a tool that is read; a
                                         <property> has its key */
                      IN_REFERENCE = 256,
-                     AS_TOOL = 512, /* the name of a tool, */
-                     AS_NET_TYPE = 1024,
-                     AS_ARC_TYPE = 2048,
-                     AS_NODE_TYPE = 4096,
-                     AS_SPACE = 8192,  /* the beginning of a namespace, */
-                     AS_FORMAT = 16384 /* the extension of another format, or the start of its
+                     IN_TEXT = 512,  /* in the value of a label, */
+                     IN_HIGH = 1024, /* in a high-level label, */
+                     IN_TERM = 2048, /* anywhere in its structure, */
+                     AS_TOOL = 4096, /* the name of a tool, */
+                     AS_NET_TYPE = 8192,
+                     AS_ARC_TYPE = 16384,
+                     AS_NODE_TYPE = 32768,
+                     AS_SPACE = 65536,  /* the beginning of a namespace, */
+                     AS_FORMAT = 131072 /* the extension of another format, or the start of its
                                           root element */
 };
 

@@ -116,15 +116,30 @@ void labels_tokens(struct labels *l, struct label label, uint32_t fallback,
   }
 }
 
+/* A <property> or an attribute in the data of a tool. */
+static struct label property_of(const struct xml_node *transition, const char *name) {
+  for (const struct xml_node *tool = transition->child; tool != NULL; tool = tool->next) {
+    if (!xml_is(tool, "toolspecific") || dialect_is_opaque(xml_attribute(tool, "tool")))
+      continue;
+    if (xml_attribute(tool, name) != NULL)
+      return (struct label){xml_attribute(tool, name), tool, true};
+    for (const struct xml_node *at = tool->child; at != NULL; at = at->next) {
+      const char *key = xml_attribute(at, "key");
+      if (key != NULL && strcmp(key, name) == 0)
+        return (struct label){at->text, at, true};
+    }
+  }
+  return (struct label){NULL, transition, true};
+}
+
 /* ProM counts priorities from 0, and PIPE, whose default holds for the others, from 1. */
 static uint32_t priority_of(struct labels *l, const struct xml_node *transition) {
-  for (const struct xml_node *tool = transition->child; tool != NULL; tool = tool->next)
-    for (const struct xml_node *at = tool->child; at != NULL && xml_is(tool, "toolspecific");
-         at = at->next) {
-      const char *key = xml_attribute(at, "key");
-      if (key != NULL && strcmp(key, "priority") == 0)
-        return 1 + labels_number(l, (struct label){at->text, at, true}, 0);
-    }
+  const struct label priority = property_of(transition, "priority");
+  const char *distribution = property_of(transition, "distributionType").text;
+  if (priority.text != NULL)
+    return 1 + labels_number(l, priority, 0);
+  if (distribution != NULL && strcasecmp(distribution, "IMMEDIATE") == 0)
+    return 2;
   struct label label = labels_find(transition, IN_TRANSITION, MEANS_PRIORITY);
   label.is_standard = true; /* only a difference between ranks changes the net */
   return labels_number(l, label, 1);
@@ -209,11 +224,24 @@ static void account_tool(struct labels *l, const struct xml_node *node, const ch
   const char *tool = xml_attribute(node, "tool");
   if (tool == NULL || dialect_find(AS_TOOL, tool) == NULL)
     warn_unknown(l, node, "data of the tool", tool == NULL ? "" : tool, parent);
+  if (dialect_is_opaque(tool))
+    return;
+  account_attributes(l, node, IN_TOOL);
   for (const struct xml_node *at = node->child; at != NULL; at = at->next) {
     const char *key = xml_attribute(at, "key");
-    if (key == NULL || dialect_find(IN_TOOL, key) == NULL)
-      warn_unknown(l, at, "property", key == NULL ? at->name : key, node->name);
+    const struct dialect *row = dialect_find(IN_TOOL, key == NULL ? at->name : key);
+    if (key != NULL && row == NULL)
+      warn_unknown(l, at, "property", key, node->name);
+    else if (key == NULL && (row == NULL || row->meaning != MEANS_NOTHING))
+      warn_unknown(l, at, "element", at->name, node->name);
   }
+}
+
+/* The readers of sorts and terms report the elements that they do not know. */
+static void account_term(struct labels *l, const struct xml_node *node) {
+  account_attributes(l, node, IN_TERM);
+  for (const struct xml_node *at = node->child; at != NULL; at = at->next)
+    account_term(l, at);
 }
 
 static void account(struct labels *l, const struct xml_node *node, unsigned where);
@@ -236,6 +264,8 @@ static void account_child(struct labels *l, const struct xml_node *parent,
     warn(l, node,
          arena_printf(l->reader->arena, "only the first <%s> in <%s> is read", node->name,
                       parent->name));
+  else if (row->inside == IN_TERM)
+    account_term(l, node);
   else if (row->inside != 0)
     account(l, node, row->inside);
   if (row != NULL && (row->meaning == MEANS_WEIGHT || row->meaning == MEANS_TOKENS))
@@ -244,7 +274,7 @@ static void account_child(struct labels *l, const struct xml_node *parent,
 
 static void account(struct labels *l, const struct xml_node *node, unsigned where) {
   account_attributes(l, node, where);
-  if (where != IN_LABEL && where != IN_FINALS && node->text[0] != '\0')
+  if (!(where & (IN_LABEL | IN_FINALS | IN_TEXT)) && node->text[0] != '\0')
     warn_unknown(l, node, "text", node->text, node->name);
   for (const struct xml_node *at = node->child; at != NULL; at = at->next)
     account_child(l, node, at, where);

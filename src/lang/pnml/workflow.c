@@ -1,6 +1,10 @@
 /* workflow.c - where a net starts and ends if its file does not say. See workflow.h. */
 #include "lang/pnml/workflow.h"
 
+struct edge {
+  uint32_t to, next; /* next: the position of another from the same node plus 1, or 0 */
+};
+
 static bool has_tokens(const struct symmetric_net *net) {
   for (uint32_t i = 0; i < net->n_places; i++)
     if (net->place[i].initial.n > 0)
@@ -40,6 +44,62 @@ static uint32_t find_end(const struct symmetric_net *net, bool source, struct di
   return TS_NONE;
 }
 
+/* Marks the nodes, places first, that a path leads to from the marked ones, or else from. */
+static void spread(const struct symmetric_net *net, bool forward, bool *seen) {
+  struct {
+    struct edge *at;
+    uint32_t n, capacity;
+  } edges = {0};
+  const size_t nodes = (size_t)net->n_places + net->n_transitions;
+  uint32_t *first = ARENA_ARRAY(net->arena, nodes, uint32_t), n = 0;
+  uint32_t *queue = ARENA_ARRAY(net->arena, nodes, uint32_t);
+  for (uint32_t t = 0; t < net->n_transitions; t++) {
+    const struct symmetric_transition *at = &net->transition[t];
+    for (uint32_t k = 0; k < at->in.n + at->out.n; k++) {
+      const bool is_input = k < at->in.n;
+      const uint32_t ends[2] = {is_input ? at->in.at[k].place : at->out.at[k - at->in.n].place,
+                                net->n_places + t};
+      const uint32_t from = ends[is_input != forward], to = ends[is_input == forward];
+      *ARENA_PUSH(net->arena, &edges) = (struct edge){to, first[from]};
+      first[from] = edges.n;
+    }
+  }
+  for (uint32_t i = 0; i < nodes; i++)
+    if (seen[i])
+      queue[n++] = i;
+  for (uint32_t i = 0; i < n && edges.at != NULL; i++)
+    for (uint32_t k = first[queue[i]]; k != 0; k = edges.at[k - 1].next)
+      if (!seen[edges.at[k - 1].to]) {
+        queue[n++] = edges.at[k - 1].to;
+        seen[edges.at[k - 1].to] = true;
+      }
+}
+
+/* Only a warning: the three conditions are defined for every net with a final marking. */
+static void check_paths(const struct symmetric_net *net, struct diag *diag) {
+  const size_t nodes = (size_t)net->n_places + net->n_transitions;
+  bool *after = ARENA_ARRAY(net->arena, nodes, bool);
+  bool *before = ARENA_ARRAY(net->arena, nodes, bool);
+  for (uint32_t i = 0; i < net->n_places; i++)
+    after[i] = net->place[i].initial.n > 0;
+  for (uint32_t i = 0; i < net->final.n; i++)
+    for (uint32_t k = 0; k < net->final.at[i].n; k++)
+      before[net->final.at[i].at[k].place] = true;
+  spread(net, true, after);
+  spread(net, false, before);
+  uint32_t i = 0;
+  while (i < nodes && after[i] && before[i])
+    i++;
+  if (i == nodes)
+    return;
+  const bool is_place = i < net->n_places;
+  diag_warning(diag, is_place ? net->place[i].span : net->transition[i - net->n_places].span,
+               "this is not a workflow net: no path of normal arcs leads %s '%s'%s",
+               after[i] ? "from" : "from the initial marking to",
+               is_place ? net->place[i].name : net->transition[i - net->n_places].name,
+               after[i] ? " to a final marking" : "");
+}
+
 bool workflow_complete(struct symmetric_net *net, bool is_workflow, struct diag *diag) {
   if (!is_workflow && net->n_places > 0 && !has_tokens(net)) {
     diag_warning(diag, net->place[0].span, "no place has a token in the initial marking");
@@ -56,7 +116,10 @@ bool workflow_complete(struct symmetric_net *net, bool is_workflow, struct diag 
     struct net_arc *sink = ARENA_NEW(net->arena, struct net_arc);
     *sink = (struct net_arc){find_end(net, false, diag), 1};
     *ARENA_PUSH(net->arena, &net->final) = (struct net_final){1, sink};
-    return sink->place != TS_NONE;
+    if (sink->place == TS_NONE)
+      return false;
   }
+  if (is_workflow)
+    check_paths(net, diag);
   return true;
 }

@@ -5,8 +5,9 @@
 #include "lang/pnml/symmetric.h"
 
 /* A workflow net without tokens gets one in its source place, and one without a final marking
- * ends with a token in its sink place. Any other net without tokens gets a warning. False after
- * an error, which is in the diag. */
+ * ends with a token in its sink place. A node that is on no path between the two gets a
+ * warning, and so does any other net without tokens. False after an error, which is in the
+ * diag. */
 bool workflow_complete(struct symmetric_net *, bool is_workflow, struct diag *);
 
 #endif

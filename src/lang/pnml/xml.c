@@ -118,6 +118,14 @@ static const char *take_text(struct reader *r) {
   return from == to ? "" : arena_text(r->arena, r->text + from, to - from);
 }
 
+/* At a tag: a bare value may stand before or after the graphics of its label. */
+static void keep_text(struct reader *r) {
+  struct xml_node *node = r->depth == 0 ? NULL : r->level[r->depth - 1].node;
+  if (node != NULL && node->text[0] == '\0')
+    node->text = take_text(r);
+  r->n_text = 0;
+}
+
 /* ---- elements ------------------------------------------------------------------------ */
 
 static bool is_skipped(const xmlChar *name) {
@@ -162,9 +170,9 @@ static void start_element(void *context, const xmlChar *name, const xmlChar *pre
                           int n_defaults, const xmlChar **attribute) {
   struct reader *r = context;
   (void)prefix, (void)n_spaces, (void)spaces, (void)n_defaults;
-  r->n_text = 0;
   if (r->failed)
     return;
+  keep_text(r);
   if (r->skipped > 0 || is_skipped(name)) {
     r->skipped++;
     return;
@@ -197,14 +205,11 @@ static void end_element(void *context, const xmlChar *name, const xmlChar *prefi
   (void)name, (void)prefix, (void)space;
   if (r->failed)
     return;
-  if (r->skipped > 0) {
+  keep_text(r);
+  if (r->skipped > 0)
     r->skipped--;
-  } else if (r->depth > 0) {
-    struct xml_node *node = r->level[--r->depth].node;
-    if (node->child == NULL)
-      node->text = take_text(r);
-  }
-  r->n_text = 0;
+  else if (r->depth > 0)
+    r->depth--;
 }
 
 /* ---- what is refused -------------------------------------------------------------------- */

@@ -1,8 +1,8 @@
 /* xml.h - an XML text as a tree of elements, for readers of PNML and of queries.
  *
  * libxml2 does the reading, element by element, and nothing but this file knows it. The
- * tree keeps what nets need: names without prefixes, attributes, the text of elements
- * without children. Elements that say how a net is drawn, and the contents of those
+ * tree keeps what nets need: names without prefixes, attributes, the text of elements.
+ * Elements that say how a net is drawn, and the contents of those
  * for tools that dialects.h does not read, are skipped while reading, so that they take no
  * memory.
  */
@@ -19,7 +19,7 @@ struct xml_attribute {
 struct xml_node {
   const char *name;
   const char *space; /* namespace, or NULL */
-  const char *text;  /* without white space around it; "" where there are children */
+  const char *text; /* the first between its tags and children, without white space around it */
   struct xml_node *child, *next;
   uint32_t begin; /* offset of its "<" in the source */
   uint32_t n_attributes;
