@@ -43,15 +43,20 @@ static void cut(struct clean_text *t, char *at, size_t n) {
   memmove(at, at + n, t->length - (size_t)(at - t->at));
 }
 
-/* An XML declaration that names the former encoding would mislead the parser. */
-static void declare_utf8(struct clean_text *t) {
+/* An XML declaration that names the former encoding would mislead the parser. So would one of
+ * UTF-16 in a text of single bytes, which .NET writes. */
+static void declare_utf8(struct clean_text *t, bool is_converted) {
   const char *end = begins(t, "<?xml", 5) ? memchr(t->at, '>', t->length) : NULL;
-  for (char *at = t->at; end != NULL && at + 6 < end; at++)
-    if (strncasecmp(at, "UTF-16", 6) == 0 || strncasecmp(at, "UTF-32", 6) == 0) {
-      memcpy(at, "UTF-8", 5); /* NOLINT(bugprone-not-null-terminated-result): within the text */
-      cut(t, at + 5, at[6] == '"' || at[6] == '\'' || at + 8 >= end ? 1 : 3);
-      return;
-    }
+  char *at = end == NULL ? NULL : memmem(t->at, (size_t)(end - t->at), "encoding", 8);
+  if (at == NULL)
+    return;
+  at += 8 + strspn(at + 8, " =\"'");
+  const size_t length = strcspn(at, "\"'>");
+  if (length < 5 ||
+      !(is_converted || strncasecmp(at, "UTF-16", 6) == 0 || strncasecmp(at, "UTF-32", 6) == 0))
+    return;
+  memcpy(at, "UTF-8", 5); /* NOLINT(bugprone-not-null-terminated-result): within the text */
+  cut(t, at + 5, length - 5);
 }
 
 static void mend_lines(struct clean_text *t) {
@@ -79,8 +84,7 @@ const char *clean_text(struct arena *arena, struct clean_text *t, bool *changed)
   if (memchr(t->at, '\0', t->length) == NULL) {
     if (begins(t, "\xEF\xBB\xBF", 3))
       cut(t, t->at, 3);
-    if (encoding != NULL)
-      declare_utf8(t);
+    declare_utf8(t, encoding != NULL);
     mend_lines(t);
   }
   t->at[t->length] = '\0';

@@ -719,6 +719,15 @@ def check_nothing_is_dropped_silently(t):
     assert "warning" not in t.run("check", "m.pnml").stderr
 
 
+def check_declared_encodings(t):
+    text = '<?xml version="1.0" encoding="%s"?>\n' + COUNTER.replace('id="q"', 'id="q" name="Tür"')
+    for declared, real in (("ISO-8859-1", "latin-1"), ("ISO-8859-1", "utf-16"), ("unicode", "utf-16"),
+                           ("utf-16", "utf-8"), ("UTF-16LE", "utf-16")):
+        with open(os.path.join(t.folder, "m.pnml"), "wb") as f:
+            f.write((text % declared).encode(real))
+        t.run("check", "m.pnml", "--invariant", "p + 'Tür' == 1")
+
+
 def check_stochastic_priorities(t):
     choice = net(place("p", 1) + place("q") + transition("t") + transition("u") + arc("p", "t") + arc("p", "u") +
                  arc("u", "q"))

@@ -179,6 +179,8 @@ static const struct dialect table[] = {
     /* Tina */
     {AS_NET_TYPE, "tpn", MEANS_NOTHING, 0, NULL, NULL},
     {AS_TOOL, "Tina", MEANS_TOOL, 0, NULL, NULL},
+    {IN_TOOL, "color", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_TOOL, "size", MEANS_NOTHING, 0, NULL, NULL},
     {NODES, "label", MEANS_NOTHING, 0, NULL, NULL},
     {IN_TRANSITION, "delay", MEANS_UNMODELLED, 0, "a time interval", "|[0,inf)|"},
     {AS_ARC_TYPE, "test", MEANS_READ, 0, NULL, NULL},

@@ -23,6 +23,7 @@ struct adding {
   struct net *net;
   struct {
     struct link *at;
+    /* cppcheck-suppress unusedStructMember ; ARENA_PUSH uses the capacity */
     uint32_t n, capacity;
   } link;            /* of the transition at hand */
   uint32_t *link_of; /* [place]: its position there, if that link is of the place */
