@@ -723,9 +723,15 @@ def check_declared_encodings(t):
     text = '<?xml version="1.0" encoding="%s"?>\n' + COUNTER.replace('id="q"', 'id="q" name="Tür"')
     for declared, real in (("ISO-8859-1", "latin-1"), ("ISO-8859-1", "utf-16"), ("unicode", "utf-16"),
                            ("utf-16", "utf-8"), ("UTF-16LE", "utf-16")):
-        with open(os.path.join(t.folder, "m.pnml"), "wb") as f:
-            f.write((text % declared).encode(real))
+        t.file("m.pnml", (text % declared).encode(real))
         t.run("check", "m.pnml", "--invariant", "p + 'Tür' == 1")
+
+
+def check_letters_beyond_ascii(t):
+    t.file("m.pnml", COUNTER.replace('id="q"', 'id="q" name="Tür"').replace('id="p"', 'id="p" name="Ökö"'))
+    t.run("check", "m.pnml", "--invariant", "Ökö + Tür == 1")
+    t.run("check", "m.pnml", "--ltl", "□(Ökö > 0 → ◇Tür > 0)")
+    t.error("check", "m.pnml", "--invariant", "Tür\u00a0< 2", says="no-break space")
 
 
 def check_stochastic_priorities(t):
@@ -733,7 +739,8 @@ def check_stochastic_priorities(t):
                  arc("u", "q"))
     for data in ('priority="1">', 'distributionType="IMMEDIATE">', '><property key="priority">1</property>',
                  '><property key="distributionType">IMMEDIATE</property>'):
-        t.file("m.pnml", choice.replace('id="t">', f'id="t"><toolspecific tool="StochasticPetriNet" {data}</toolspecific>'))
+        tool = f'<toolspecific tool="StochasticPetriNet" {data}</toolspecific>'
+        t.file("m.pnml", choice.replace('id="t">', 'id="t">' + tool))
         assert t.check("m.pnml", "--invariant", "q == 0")["states"]["stored"] == 2, data
 
 

@@ -44,8 +44,11 @@ static void skip_blanks(struct parse *p) {
     p->at++;
 }
 
+/* In UTF-8, the symbols of logic, quotes and special spaces begin with one of three bytes. */
 static bool is_of_name(char c) {
-  return isalnum((unsigned char)c) || c == '_' || c == '.';
+  const unsigned char byte = (unsigned char)c;
+  return isalnum(byte) || c == '_' || c == '.' ||
+         (byte >= 0x80 && byte != 0xC2 && byte != 0xE2 && byte != 0xEF);
 }
 
 /* Takes a symbol, or a word on its own. */
