@@ -7,6 +7,7 @@
 #include "cli/command.h"
 #include "cli/expand.h"
 #include "cli/shown.h"
+#include "driver/flaws.h"
 #include "driver/load/loader.h"
 #include "driver/load/old_trail.h"
 #include "driver/output/rerun.h"
@@ -144,6 +145,7 @@ static bool is_no_trail(struct show *s) {
  * automaton, so with these they are read as the search read them. */
 static bool parse_model(struct show *s, bool *is_same) {
   struct loaded *l = &s->loaded;
+  l->places = s->file.places;
   const bool has_claims = l->how.n_formulas + l->how.n_claims > 0;
   const uint32_t n_read = has_claims ? s->file.n_invariants : 0;
   if (!loaded_parse(l, s->file.invariant, n_read))
@@ -268,6 +270,8 @@ static bool working_out_fails(struct show *s, uint32_t index) {
 /* The error that the file names is there. */
 static bool error_holds(struct show *s) {
   const struct search_error *error = &s->file.error;
+  if (error->kind >= SEARCH_UNBOUNDED)
+    return s->product == NULL && flaws_confirm(&s->loaded, error, s->state);
   if (error->in_last_event)
     return s->edge.kind != TS_FINE && s->edge.fault == error->index &&
            search_fault_error(s->ts->shape, &s->edge) == error->kind;
@@ -287,9 +291,7 @@ static bool error_holds(struct show *s) {
     return working_out_fails(s, error->index);
   case SEARCH_NO_ERROR: /* written by putrail() */
     return error->index == TS_NONE && ts_trail_requests(s->ts) != NULL;
-  case SEARCH_ACCEPTANCE:
-  case SEARCH_NONPROGRESS:
-  case SEARCH_EXCLUSIVE:
+  default:
     break;
   }
   return false;

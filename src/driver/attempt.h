@@ -3,6 +3,7 @@
 #define CAIRN_DRIVER_ATTEMPT_H
 
 #include "driver/cluster.h"
+#include "driver/flaws.h"
 #include "driver/load/variants.h"
 #include "driver/numbered.h"
 #include "driver/output/rerun.h"
@@ -34,6 +35,7 @@ struct attempt {
   struct net_survey net;
   struct visitor visitor;
   struct numbered numbered;
+  struct flaws flaws;
   struct outcome_marking marking;
   uint32_t n_merged, n_cleared;
 };

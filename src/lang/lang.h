@@ -46,6 +46,7 @@ struct language_options {
   const struct cairn_model *functions; /* of models in C: there already; NULL: see the text */
   uint32_t token_bits; /* nets: of places without a proven bound; 0: the least */
   bool is_exact;       /* files are read as they are, without cleaning (base/source.h) */
+  uint32_t widened;    /* nets: the bits that Cairn has chosen instead, or 0 */
   bool unrevised; /* read by revision 0 of the language's rules, for a trail or a checkpoint
                    * that was written under it; see ir_model.is_revised */
 };
@@ -55,6 +56,9 @@ struct language_question {
   const struct source *source;
   bool is_measure;
 };
+
+/* Among the conditions for a net, this text stands for itself, and makes it a workflow net. */
+#define LANGUAGE_PROPER "proper completion"
 
 /* Which of the options a language has a use for; others are refused, or a warning says that
  * they have no effect (driver/load/loader.c). */

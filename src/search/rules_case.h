@@ -32,7 +32,8 @@ enum rules_asked {
   RULES_SERIAL = 262144,   /* it is known that the model is not thread-safe */
   RULES_RANKS = 524288,    /* the partitions are the ranks of --mpi, */
   RULES_THREADS = 1048576, /* and several threads are asked for */
-  RULES_EACH_ERROR = 2097152 /* errors are numbered as they are found */
+  RULES_EACH_ERROR = 2097152, /* errors are numbered as they are found */
+  RULES_COMPONENTS = 4194304  /* the terminal components of the state space are analysed */
 };
 
 #endif

@@ -11,6 +11,7 @@
  */
 #include "lang/pnml/xml.h"
 
+#include "lang/pnml/dialects.h"
 #include "lang/pnml/xml_library.h"
 
 #include <ctype.h>
@@ -117,14 +118,31 @@ static const char *take_text(struct reader *r) {
   return from == to ? "" : arena_text(r->arena, r->text + from, to - from);
 }
 
+/* At a tag: a bare value may stand before or after the graphics of its label. */
+static void keep_text(struct reader *r) {
+  struct xml_node *node = r->depth == 0 ? NULL : r->level[r->depth - 1].node;
+  if (node != NULL && node->text[0] == '\0')
+    node->text = take_text(r);
+  r->n_text = 0;
+}
+
 /* ---- elements ------------------------------------------------------------------------ */
 
 static bool is_skipped(const xmlChar *name) {
-  static const char *const skipped[] = {"graphics", "toolspecific", "placeHolder"};
+  static const char *const skipped[] = {"graphics", "placeHolder"};
   for (size_t i = 0; i < sizeof skipped / sizeof *skipped; i++)
     if (strcmp((const char *)name, skipped[i]) == 0)
       return true;
   return false;
+}
+
+/* libxml2 resolves all references in an attribute, but hands an ampersand on as "&#38;". */
+static void copy_value(char *to, const xmlChar *from, size_t length) {
+  for (size_t i = 0; i < length; i++) {
+    *to++ = (char)from[i];
+    if (length - i >= 5 && memcmp(from + i, "&#38;", 5) == 0)
+      i += 4;
+  }
 }
 
 /* Attributes come as five pointers each: name, prefix, namespace, begin and end of the
@@ -139,7 +157,7 @@ static struct xml_node *make_node(struct reader *r, int n, const xmlChar **attri
   node->n_attributes = (uint32_t)n;
   for (int i = 0; i < n; i++) {
     size_t length = (size_t)(attribute[5 * i + 4] - attribute[5 * i + 3]);
-    memcpy(value, attribute[5 * i + 3], length);
+    copy_value(value, attribute[5 * i + 3], length);
     node->attribute[i].name = keep_name(r, attribute[5 * i]);
     node->attribute[i].value = value;
     value += length + 1;
@@ -152,9 +170,9 @@ static void start_element(void *context, const xmlChar *name, const xmlChar *pre
                           int n_defaults, const xmlChar **attribute) {
   struct reader *r = context;
   (void)prefix, (void)n_spaces, (void)spaces, (void)n_defaults;
-  r->n_text = 0;
   if (r->failed)
     return;
+  keep_text(r);
   if (r->skipped > 0 || is_skipped(name)) {
     r->skipped++;
     return;
@@ -175,7 +193,10 @@ static void start_element(void *context, const xmlChar *name, const xmlChar *pre
   } else {
     r->root = node;
   }
-  r->level[r->depth++] = (struct level){node, &node->child};
+  if (xml_is(node, "toolspecific") && dialect_is_opaque(xml_attribute(node, "tool")))
+    r->skipped++;
+  else
+    r->level[r->depth++] = (struct level){node, &node->child};
 }
 
 static void end_element(void *context, const xmlChar *name, const xmlChar *prefix,
@@ -184,14 +205,11 @@ static void end_element(void *context, const xmlChar *name, const xmlChar *prefi
   (void)name, (void)prefix, (void)space;
   if (r->failed)
     return;
-  if (r->skipped > 0) {
+  keep_text(r);
+  if (r->skipped > 0)
     r->skipped--;
-  } else if (r->depth > 0) {
-    struct xml_node *node = r->level[--r->depth].node;
-    if (node->child == NULL)
-      node->text = take_text(r);
-  }
-  r->n_text = 0;
+  else if (r->depth > 0)
+    r->depth--;
 }
 
 /* ---- what is refused -------------------------------------------------------------------- */
