@@ -88,7 +88,9 @@ void launched_begin(struct launched *l, const struct options *given) {
     options_wrong(o, "the processes cannot reach each other: start them with the mpirun of the "
                      "MPI library that Cairn was built with");
   clock_watch_signals();
-  signal(SIGUSR1, interrupt);
+  struct sigaction action = {.sa_handler = interrupt, .sa_flags = SA_RESTART};
+  sigemptyset(&action.sa_mask);
+  sigaction(SIGUSR1, &action, NULL);
   const bool follows = ranks != NULL && ranks->me > 0;
   FILE *nowhere = follows ? fopen("/dev/null", "we") : NULL;
   o->messages = nowhere != NULL ? nowhere : o->messages;
