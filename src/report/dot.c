@@ -84,7 +84,7 @@ static void dot_state(const struct graph *g, uint64_t number, const uint8_t *sta
 static void shorten(const char *label, char *text, size_t size) {
   const size_t n = strlen(label);
   if (n <= DOT_LABEL) {
-    snprintf(text, size, "%s", label);
+    snprintf(text, size, "%.*s", (int)size - 1, label);
     return;
   }
   size_t head = DOT_LABEL - DOT_TAIL, tail = n - DOT_TAIL;

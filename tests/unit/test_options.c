@@ -130,7 +130,7 @@ static void test_refused(void **state) {
       "check --seed 18446744073709551616 m",
       "check --quiet=1 m",
       "check -qi m",
-      "trail m",
+      "trail",
       "sim -i --steps 3 m",
       "check --json",
       "check --order bfs --order bfs m",
