@@ -191,6 +191,7 @@ static bool try_way(struct combination *how, uint64_t seed, uint64_t limits[SEAR
     printf("FAIL: %s (%u of %" PRIu64 " states expanded)\nrepeat: pressure -n 1 -f %" PRIu64
            " -c '%s'\n",
            why, watch.n, toy.states, seed, how->name);
+  g.ts.code = watch.code;
   return why == NULL;
 }
 

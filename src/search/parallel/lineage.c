@@ -84,7 +84,7 @@ static void add_listed(struct lineage *l, const struct rows *rows, const uint32_
 }
 
 bool lineage_add(struct lineage *l, const struct rows *rows, uint32_t from, uint32_t to) {
-  uint32_t fresh[PIECE];
+  uint32_t fresh[PIECE] = {0};
   if (!reserve(l, to - from))
     return false;
   while (from < to) {

@@ -112,7 +112,7 @@ static void note_figures(struct team *t, uint64_t critical) {
   f->depth = t->at.levels - (t->at.levels > 0);
   t->at.peak_stored = larger(t->at.peak_stored, sum->stored);
   t->at.peak_nodes = larger(t->at.peak_nodes, sum->nodes);
-  t->worker.clock.work = sum->work / t->transport.n;
+  t->worker.clock.work = sum->work / larger(t->transport.n, 1);
   while (result->n_moves < sum->n_moves)
     result->move[result->n_moves++] = (struct search_move){store_kinds[sum->store], sum->stored,
                                                            clock_now() - t->whole.began};
