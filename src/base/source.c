@@ -207,7 +207,7 @@ static bool stat_folder(const char *path, const char *base, struct stat *info) {
   return n > 0 && (size_t)n < sizeof folder && stat(folder, info) == 0;
 }
 
-static const char *base_of(const char *path) {
+const char *source_base_name(const char *path) {
   const char *slash = strrchr(path, '/');
   return slash == NULL ? path : slash + 1;
 }
@@ -221,8 +221,9 @@ bool source_same_file(const char *a, const char *b) {
     return false;
   if (there)
     return S_ISREG(x.st_mode) && x.st_dev == y.st_dev && x.st_ino == y.st_ino;
-  return strcmp(base_of(a), base_of(b)) == 0 && stat_folder(a, base_of(a), &x) &&
-         stat_folder(b, base_of(b), &y) && x.st_dev == y.st_dev && x.st_ino == y.st_ino;
+  return strcmp(source_base_name(a), source_base_name(b)) == 0 &&
+         stat_folder(a, source_base_name(a), &x) && stat_folder(b, source_base_name(b), &y) &&
+         x.st_dev == y.st_dev && x.st_ino == y.st_ino;
 }
 
 bool source_was_read(struct arena *arena, const char *path) {

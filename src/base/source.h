@@ -16,8 +16,8 @@ struct source {
   uint32_t n_lines;
   const struct source *earlier; /* of those that were read from files into the same arena */
   uint64_t device, inode;       /* of that file */
-  bool was_cleaned;             /* and that changed it */
-  bool is_exact; /* it was not cleaned, nor are the files that it includes to be */
+  bool was_cleaned;             /* cleaning changed its bytes */
+  bool is_exact; /* it is read without cleaning, and so are the files that it includes */
 };
 
 struct span {
@@ -35,8 +35,8 @@ struct source *source_make(struct arena *, const char *name, const char *text, u
  * *why (arena-owned) if it cannot be read, is no regular text, or is too long. What the outer
  * arena has read is taken from there, since the file may have changed or been a pipe. */
 struct source *source_read(struct arena *, const char *path, const char **why);
-/* That makes the text clean (clean.h). `exact`: it does not, as in releases whose trails and
- * checkpoints hold a hash of the bytes. */
+/* source_read() cleans the text (clean.h). With `exact` the bytes are kept, for trails and
+ * checkpoints that hold a hash of them. */
 struct source *source_read_as(struct arena *, const char *path, bool exact, const char **why);
 /* As source_make(), of a clean copy. NULL with a message in *why. */
 struct source *source_make_clean(struct arena *, const char *name, const char *text,
@@ -44,6 +44,9 @@ struct source *source_make_clean(struct arena *, const char *name, const char *t
 
 /* The text that was read into this arena from a file of this name, or NULL. */
 const struct source *source_of_name(struct arena *, const char *name);
+
+/* The part of a path after its last slash. */
+const char *source_base_name(const char *path);
 
 /* Whether two names stand for one file: equal, or both of one that is there, or would be. */
 bool source_same_file(const char *a, const char *b);

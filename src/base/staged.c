@@ -6,6 +6,8 @@
  */
 #include "base/staged.h"
 
+#include "base/source.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -19,16 +21,12 @@ enum { MOST_LINKS = 40, MOST_NAMES = 1000 };
 
 static const char descriptors[] = "/proc/self/fd";
 
-static const char *base_name(const char *path) {
-  const char *slash = strrchr(path, '/');
-  return slash == NULL ? path : slash + 1;
-}
-
 /* The path of `name` in the folder of `path`; NULL if memory ran out. */
 static char *sibling(const char *path, const char *name) {
   char *result;
-  return asprintf(&result, "%.*s%s", (int)(base_name(path) - path), path, name) < 0 ? NULL
-                                                                                    : result;
+  return asprintf(&result, "%.*s%s", (int)(source_base_name(path) - path), path, name) < 0
+             ? NULL
+             : result;
 }
 
 static int open_folder(const char *path, int flags) {
@@ -66,7 +64,7 @@ char *staged_resolve(const char *path) {
 int staged_descriptor(const char *path) {
   char *end = staged_resolve(path);
   const int file =
-      end != NULL && is_descriptor(end) ? (int)strtol(base_name(end), NULL, 10) : -1;
+      end != NULL && is_descriptor(end) ? (int)strtol(source_base_name(end), NULL, 10) : -1;
   free(end);
   return file;
 }
@@ -85,7 +83,8 @@ static bool take_name(struct staged *s, const char *name) {
 static bool take_unused_name(struct staged *s) {
   for (int i = 0; i < MOST_NAMES; i++) {
     char name[NAME_MAX + 1];
-    snprintf(name, sizeof name, ".%.200s.%ld-%d", base_name(s->target), (long)getpid(), i);
+    snprintf(name, sizeof name, ".%.200s.%ld-%d", source_base_name(s->target), (long)getpid(),
+             i);
     char *path = sibling(s->target, name);
     if (path != NULL && take_name(s, path)) {
       s->temporary = path;

@@ -73,9 +73,8 @@ static void add_runs(struct text *text, const struct options *o) {
 
 static void add_model(struct text *text, struct arena *arena, const struct options *o,
                       const char *path) {
-  const char *slash = strrchr(path, '/');
   uint32_t cursor = 0;
-  text_printf(text, "model\t%s\t%s\t", slash == NULL ? path : slash + 1, path);
+  text_printf(text, "model\t%s\t%s\t", source_base_name(path), path);
   for (const char *define; (define = options_next(o, OPTION_DEFINE, &cursor)) != NULL;)
     text_printf(text, " -D %s", quoted_word(arena, define));
   if (o->value[OPTION_TIME].given)

@@ -42,8 +42,7 @@ static const char *folder_of(struct arena *arena, const char *path) {
 
 /* The suite's base name with another ending, in the current folder. */
 static const char *default_results(struct arena *arena, const char *suite) {
-  const char *slash = strrchr(suite, '/');
-  const char *base = strcmp(suite, "-") == 0 ? "suite" : slash == NULL ? suite : slash + 1;
+  const char *base = strcmp(suite, "-") == 0 ? "suite" : source_base_name(suite);
   const char *dot = strrchr(base, '.');
   size_t n = dot == NULL || dot == base ? strlen(base) : (size_t)(dot - base);
   return arena_printf(arena, "%.*s.jsonl", (int)n, base);

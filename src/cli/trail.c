@@ -44,8 +44,8 @@ static bool find_file(struct show *s) {
   struct loaded *l = &s->loaded;
   if (s->o->n_operands > 1)
     return true;
-  const char *slash = strrchr(l->path, '/'), *own = rerun_default_name(l, "");
-  const char *of_spin = arena_printf(l->arena, "%s.trail", slash == NULL ? l->path : slash + 1);
+  const char *own = rerun_default_name(l, "");
+  const char *of_spin = arena_printf(l->arena, "%s.trail", source_base_name(l->path));
   s->named = *s->o;
   s->named.operand[1] = access(own, F_OK) == 0 ? own : of_spin;
   s->o = &s->named;

@@ -2,6 +2,7 @@
 #include "driver/checkpoint_set.h"
 
 #include "base/bits.h"
+#include "base/source.h"
 #include "base/staged.h"
 
 #include <stdio.h>
@@ -11,11 +12,6 @@
 #include <unistd.h>
 
 enum kind { MANIFEST, PART };
-
-static const char *name_in(const char *path) {
-  const char *slash = strrchr(path, '/');
-  return slash == NULL ? path : slash + 1;
-}
 
 struct checkpoint_set checkpoint_set_next(const struct checkpoint_set *last,
                                           const char *manifest) {
@@ -27,7 +23,7 @@ struct checkpoint_set checkpoint_set_next(const struct checkpoint_set *last,
   set.id = bits_next_random(&seed) | 1;
   set.slot ^= 1;
   if (last->id == 0)
-    snprintf(set.stem, sizeof set.stem, "%.200s.%08x", name_in(manifest),
+    snprintf(set.stem, sizeof set.stem, "%.200s.%08x", source_base_name(manifest),
              (unsigned)(set.id >> 32));
   return set;
 }
@@ -37,8 +33,8 @@ struct checkpoint_path checkpoint_set_path(const struct checkpoint_set *set,
   struct checkpoint_path path;
   char *resolved = staged_resolve(manifest);
   const char *file = resolved != NULL ? resolved : manifest;
-  snprintf(path.at, sizeof path.at, "%.*s%s%c.rank%u", (int)(name_in(file) - file), file,
-           set->stem, set->slot ? 'a' : 'b', rank);
+  snprintf(path.at, sizeof path.at, "%.*s%s%c.rank%u", (int)(source_base_name(file) - file),
+           file, set->stem, set->slot ? 'a' : 'b', rank);
   free(resolved);
   return path;
 }

@@ -1,13 +1,12 @@
 /* spin_words.c - Spin's command line outside cli/spin. See spin_words.h. */
 #include "options/spin_words.h"
 
+#include "base/source.h"
+
 #include <string.h>
 
 bool spin_words_is_link(int argc, char **argv) {
-  if (argc < 1)
-    return false;
-  const char *slash = strrchr(argv[0], '/');
-  return strcmp(slash == NULL ? argv[0] : slash + 1, "spin") == 0;
+  return argc >= 1 && strcmp(source_base_name(argv[0]), "spin") == 0;
 }
 
 bool spin_words_take(struct options *o, int argc, char **argv) {

@@ -197,9 +197,9 @@ static void print_end(const struct run *r) {
 static void add_chart(struct spin *s, struct spin_words *words) {
   if (!spin_has(s, SPIN_CHART))
     return;
-  spin_add(s, words, "--svg=%s.svg", spin_base_name(s));
+  spin_add(s, words, "--svg=%s.svg", source_base_name(s->model));
   fputs("spin: the chart goes to ", stdout);
-  fail_print_clean(stdout, spin_base_name(s));
+  fail_print_clean(stdout, source_base_name(s->model));
   puts(".svg");
 }
 
@@ -231,7 +231,8 @@ static const char *find_trail(const struct spin *s) {
   const uint64_t n = spin_number(s, SPIN_REPLAY, 0);
   const char *number = n == 0 ? "" : s->set[SPIN_REPLAY];
   const char *suffix = spin_has(s, SPIN_SUFFIX) ? s->set[SPIN_SUFFIX] : "trail";
-  const char *here = arena_printf(s->arena, "%s%s.%s", spin_base_name(s), number, suffix);
+  const char *here =
+      arena_printf(s->arena, "%s%s.%s", source_base_name(s->model), number, suffix);
   const char *beside = arena_printf(s->arena, "%s%s.%s", s->model, number, suffix);
   if (access(here, F_OK) == 0 || access(beside, F_OK) == 0)
     return access(here, F_OK) == 0 ? here : beside;

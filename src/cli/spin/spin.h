@@ -122,8 +122,6 @@ struct options *spin_options(struct spin *, struct spin_words, const char *trail
 uint64_t spin_number(const struct spin *, enum spin_setting, uint64_t otherwise);
 /* The size of the table of -DBITSTATE: 2^27 bits unless -w says otherwise. */
 uint64_t spin_table_bytes(const struct spin *);
-/* The model's name without its directory. */
-const char *spin_base_name(const struct spin *);
 
 /* model.c */
 

@@ -222,7 +222,7 @@ static struct driver *search_with(struct verification *v, bool of_labels, FILE *
       .options = *options,
       .host.terminal = isatty(STDERR_FILENO) ? stderr : NULL,
       .manner = {.skips_cycles = !v->search.acceptance && !v->search.progress,
-                 .trail_stem = spin_base_name(s),
+                 .trail_stem = source_base_name(s->model),
                  .trail_suffix = spin_has(s, SPIN_SUFFIX) ? s->set[SPIN_SUFFIX] : "trail",
                  .trail_written = say_written}};
   struct driver *d = driver_run(&request);

@@ -58,8 +58,3 @@ uint64_t spin_table_bytes(const struct spin *s) {
   const uint64_t bits = spin_number(s, SPIN_TABLE_BITS, 27);
   return (uint64_t)1 << (bits < 3 ? 0 : bits > 53 ? 50 : bits - 3);
 }
-
-const char *spin_base_name(const struct spin *s) {
-  const char *slash = strrchr(s->model, '/');
-  return slash == NULL ? s->model : slash + 1;
-}

@@ -20,16 +20,14 @@
 
 /* The length of a path without the extension of its file. */
 static int stem_length(const char *path) {
-  const char *slash = strrchr(path, '/');
-  const char *base = slash == NULL ? path : slash + 1;
+  const char *base = source_base_name(path);
   const char *dot = strrchr(base, '.');
   return dot == NULL || dot == base ? (int)strlen(path) : (int)(dot - path);
 }
 
 const char *rerun_default_name(const struct loaded *l, const char *suffix) {
   const char *path = strcmp(l->path, "-") == 0 ? "model" : l->path;
-  const char *slash = strrchr(path, '/');
-  const char *base = slash == NULL ? path : slash + 1;
+  const char *base = source_base_name(path);
   return arena_printf(l->arena, "%.*s%s.trail", stem_length(base), base, suffix);
 }
 
