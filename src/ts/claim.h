@@ -17,6 +17,7 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <string.h>
 
 struct claim_cube {
   uint64_t yes, no; /* bits of atoms that must hold, and must not */
@@ -72,6 +73,11 @@ struct claim {
 /* Whether it is about labels, and not a claim with a name. */
 static inline bool claim_is_label(const struct claim *claim) {
   return claim->kind == CLAIM_ACCEPTANCE || claim->kind == CLAIM_PROGRESS;
+}
+
+static inline bool claim_is_called(const struct claim *claim, const char *name) {
+  return strcmp(claim->name, name) == 0 ||
+         (claim->alias != NULL && strcmp(claim->alias, name) == 0);
 }
 
 /* True if the claim can wait in its initial state whatever the system does. Its product then

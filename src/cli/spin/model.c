@@ -20,10 +20,6 @@ const char *spin_formula(struct spin *s) {
   return file == NULL ? NULL : file->text;
 }
 
-static bool has_formula(const struct spin *s) {
-  return spin_has(s, SPIN_FORMULA) || spin_has(s, SPIN_FORMULA_IN);
-}
-
 /* The formula of -f describes the errors. It goes to a file, where a replay finds it again. */
 static bool write_formula(struct spin *s) {
   const char *formula = spin_formula(s);
@@ -40,9 +36,9 @@ static bool write_formula(struct spin *s) {
 
 bool spin_parse(struct spin *s, struct loaded *l, bool warns) {
   *l = (struct loaded){0};
-  if (has_formula(s) && !spin_has(s, SPIN_PAN) && !write_formula(s))
+  if (spin_has_formula(s) && !spin_has(s, SPIN_PAN) && !write_formula(s))
     return false;
-  if (has_formula(s))
+  if (spin_has_formula(s))
     spin_add(s, &s->reading, "--claim-file=" SPIN_FORMULA_FILE);
   struct spin_words words = spin_command(s, "check");
   spin_add(s, &words, "--property=acceptance");
@@ -67,7 +63,7 @@ const struct claim *spin_default_claim(const struct spin *s, const struct loaded
   for (uint32_t i = 0; i < l->model->claims.n; i++) {
     const struct claim *claim = &l->model->claims.at[i];
     if (claim->kind == CLAIM_NEVER ||
-        (has_formula(s) && strcmp(claim->name, SPIN_FORMULA_NAME) == 0))
+        (spin_has_formula(s) && strcmp(claim->name, SPIN_FORMULA_NAME) == 0))
       return claim;
     if (first == NULL && claim->kind == CLAIM_FORMULA)
       first = claim;

@@ -38,7 +38,7 @@ static int dispatch(struct spin *s) {
   if (spin_has(s, SPIN_VERSION))
     return puts("Spin Version 6.5.2 -- not Spin, but its command line in "
                 "Cairn " CAIRN_VERSION) == EOF;
-  if (s->model == NULL && (spin_has(s, SPIN_FORMULA) || spin_has(s, SPIN_FORMULA_IN)))
+  if (s->model == NULL && spin_has_formula(s))
     return print_claim(s);
   if (s->model == NULL)
     return fail_with(SPIN_FAILED,

@@ -103,6 +103,10 @@ static inline bool spin_has(const struct spin *s, enum spin_setting setting) {
   return s->set[setting] != NULL;
 }
 
+static inline bool spin_has_formula(const struct spin *s) {
+  return spin_has(s, SPIN_FORMULA) || spin_has(s, SPIN_FORMULA_IN);
+}
+
 /* flags.c */
 
 /* False after a message. */

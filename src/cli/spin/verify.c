@@ -32,8 +32,7 @@ struct verification {
 static const struct claim *named_claim(const struct ir_model *model, const char *name) {
   for (uint32_t i = 0; i < model->claims.n; i++) {
     const struct claim *claim = &model->claims.at[i];
-    if (!claim_is_label(claim) && (strcmp(claim->name, name) == 0 ||
-                                   (claim->alias != NULL && strcmp(claim->alias, name) == 0)))
+    if (!claim_is_label(claim) && claim_is_called(claim, name))
       return claim;
   }
   return NULL;
@@ -56,8 +55,9 @@ static bool choose_claim(struct verification *v, const struct loaded *l) {
     return true;
   for (uint32_t i = 0; i < l->model->n_unchecked; i++)
     printf("warning: Cairn cannot check %s\n", l->model->unchecked[i]);
-  if (name != NULL && named_claim(l->model, name) != NULL)
-    claim = named_claim(l->model, name);
+  const struct claim *named = name == NULL ? NULL : named_claim(l->model, name);
+  if (named != NULL)
+    claim = named;
   else if (name != NULL && n > 1)
     return !fail_with(SPIN_FAILED,
                       "cannot find claim '%.200s': cairn spin -a lists the formulas", name);
@@ -205,8 +205,7 @@ static void say_written(const char *path) {
 }
 
 /* NULL after a message. */
-static struct driver *search_with(struct verification *v, bool of_labels, FILE *messages,
-                                  struct options **options) {
+static struct driver *search_with(struct verification *v, bool of_labels, FILE *messages) {
   struct spin *s = v->s;
   struct spin_words words = spin_command(s, "check");
   add_property(v, &words, of_labels);
@@ -214,19 +213,19 @@ static struct driver *search_with(struct verification *v, bool of_labels, FILE *
   add_order(v, &words);
   if (spin_has(s, SPIN_STORE))
     add_store(s, &words);
-  *options = spin_options(s, words, NULL);
-  if (*options == NULL)
+  struct options *o = spin_options(s, words, NULL);
+  if (o == NULL)
     return NULL;
-  (*options)->messages = messages;
+  o->messages = messages;
   const struct driver_request request = {
-      .options = *options,
+      .options = o,
       .host.terminal = isatty(STDERR_FILENO) ? stderr : NULL,
       .manner = {.skips_cycles = !v->search.acceptance && !v->search.progress,
                  .trail_stem = source_base_name(s->model),
                  .trail_suffix = spin_has(s, SPIN_SUFFIX) ? s->set[SPIN_SUFFIX] : "trail",
                  .trail_written = say_written}};
   struct driver *d = driver_run(&request);
-  (*options)->messages = stderr;
+  o->messages = stderr;
   if (d == NULL)
     fail_with(SPIN_FAILED, "out of memory");
   return d;
@@ -236,11 +235,10 @@ static struct driver *search_with(struct verification *v, bool of_labels, FILE *
  * which is exact. */
 static struct driver *search(struct verification *v, bool of_labels) {
   struct spin *s = v->s;
-  struct options *o = NULL;
   char *said = NULL;
   size_t size = 0;
   FILE *held = spin_has(s, SPIN_STORE) ? open_memstream(&said, &size) : NULL;
-  struct driver *d = search_with(v, of_labels, held != NULL ? held : stderr, &o);
+  struct driver *d = search_with(v, of_labels, held != NULL ? held : stderr);
   if (held == NULL)
     return d;
   const bool is_refused = d != NULL && driver_result(d)->outcome->verdict == OUTCOME_REJECTED;
@@ -253,7 +251,7 @@ static struct driver *search(struct verification *v, bool of_labels) {
   why = arena_printf(s->arena, "%s", why == NULL ? "" : why);
   driver_close(d);
   s->set[SPIN_STORE] = NULL;
-  d = search_with(v, of_labels, stderr, &o);
+  d = search_with(v, of_labels, stderr);
   if (d != NULL && driver_result(d)->outcome->verdict != OUTCOME_REJECTED)
     fprintf(stderr, "note: the default store took the place of the storage flag: %s\n", why);
   return d;

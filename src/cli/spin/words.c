@@ -9,12 +9,7 @@
 void spin_add(struct spin *s, struct spin_words *words, const char *format, ...) {
   va_list list;
   va_start(list, format);
-  /* NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): it was begun one line above */
-  const size_t size = (size_t)vsnprintf(NULL, 0, format, list) + 1;
-  va_end(list);
-  char *word = arena_alloc(s->arena, size);
-  va_start(list, format);
-  vsnprintf(word, size, format, list);
+  const char *word = arena_vprintf(s->arena, format, list);
   va_end(list);
   *ARENA_PUSH(s->arena, words) = word;
 }

@@ -6,11 +6,6 @@
 
 #include <string.h>
 
-static bool is_called(const struct claim *claim, const char *name) {
-  return strcmp(claim->name, name) == 0 ||
-         (claim->alias != NULL && strcmp(claim->alias, name) == 0);
-}
-
 bool claim_names_given(const struct options *o, const struct claim *claim) {
   return options_gives(o, OPTION_CLAIM, claim->name) ||
          (claim->alias != NULL && options_gives(o, OPTION_CLAIM, claim->alias));
@@ -18,7 +13,7 @@ bool claim_names_given(const struct options *o, const struct claim *claim) {
 
 bool claim_names_has(const struct ir_model *model, const char *name) {
   for (uint32_t i = 0; i < model->claims.n; i++)
-    if (is_called(&model->claims.at[i], name))
+    if (claim_is_called(&model->claims.at[i], name))
       return true;
   for (uint32_t i = 0; i < model->unasked.n; i++)
     if (strcmp(model->unasked.at[i], name) == 0)
@@ -28,7 +23,7 @@ bool claim_names_has(const struct ir_model *model, const char *name) {
 
 static bool has_claim(const struct ts_shape *shape, const char *name) {
   for (uint32_t i = 0; i < shape->n_claims; i++)
-    if (!claim_is_label(&shape->claim[i]) && is_called(&shape->claim[i], name))
+    if (!claim_is_label(&shape->claim[i]) && claim_is_called(&shape->claim[i], name))
       return true;
   for (uint32_t i = 0; i < shape->n_unchecked; i++)
     if (strstr(shape->unchecked[i], name) != NULL)
