@@ -303,6 +303,7 @@ uint64_t way_of_parents(struct search *, uint64_t number, struct ts_event *);
 
 /* error/trail.c */
 
+extern const char search_no_replay[]; /* for search_result.internal_error */
 /* Room to walk the way back, taken while there is memory. False: there is none. */
 bool worker_open_walk(struct worker *);
 void worker_close_walk(struct worker *);

@@ -36,16 +36,21 @@ static inline bool worker_fire(struct worker *w, const struct open *open,
   return left != 0;
 }
 
+/* Removes the model errors, which are no states, among the rows from this one on. */
+static inline void worker_keep_states(struct rows *rows, uint32_t from) {
+  uint32_t kept = from;
+  for (uint32_t i = from; i < rows->batch.n; i++)
+    if (rows->batch.edge[i].kind != TS_MODEL_ERROR)
+      rows_move(rows, kept++, i);
+  rows->batch.n = kept;
+}
+
 /* Hashes the successors of a state, but for those that are no states: they go. */
 static inline void worker_hash_states(const struct worker *w, struct rows *rows,
                                       const uint8_t *row, uint32_t length) {
   const struct search *s = w->search;
   const struct hash_parent parent = {row, length, hash_raw(s->hash, row, length)};
-  uint32_t kept = 0;
-  for (uint32_t i = 0; i < rows->batch.n; i++)
-    if (rows->batch.edge[i].kind != TS_MODEL_ERROR)
-      rows_move(rows, kept++, i);
-  rows->batch.n = kept;
+  worker_keep_states(rows, 0);
   hash_successors(s->hash, &parent, &rows->batch, 0, rows->raw, rows->hash);
 }
 

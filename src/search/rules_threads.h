@@ -46,8 +46,7 @@ static inline bool threads_and_whole_store(const struct rules_case *c) {
 }
 
 static inline bool threads_without_numbers(const struct rules_case *c) {
-  return is_partitioned(c) && (engine_needs(c) & ENGINE_NUMBERS) &&
-         !rules_numbers(c->search->store.kind);
+  return is_partitioned(c) && cycles_without_numbers(c);
 }
 
 static inline bool threads_and_leaning(const struct rules_case *c) {

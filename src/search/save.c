@@ -18,10 +18,9 @@
 #include "base/sink.h"
 
 static void pass_store_kind(const struct store_kind **kind, struct sink *sink) {
-  uint32_t n = 0, which = 0;
-  for (; store_kinds[n] != NULL; n++)
-    if (!sink_is_read(sink) && store_kinds[n] == store_by_name((*kind)->name))
-      which = n;
+  uint32_t n = 0, which = sink_is_read(sink) ? 0 : store_position(*kind);
+  while (store_kinds[n] != NULL)
+    n++;
   sink_pass(sink, &which, sizeof which);
   if (which >= n)
     sink_refuse(sink, "has a store that is not known");

@@ -47,3 +47,11 @@ const struct store_kind *store_by_name(const char *name) {
       return store_kinds[i];
   return NULL;
 }
+
+uint32_t store_position(const struct store_kind *kind) {
+  const struct store_kind *listed = store_by_name(kind->name);
+  for (uint32_t i = 0; store_kinds[i] != NULL; i++)
+    if (store_kinds[i] == listed)
+      return i;
+  return 0;
+}

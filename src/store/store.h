@@ -246,6 +246,8 @@ static inline uint32_t store_drain(const struct store_kind *kind, struct store_w
 
 /* The kind that a name, or a name with ":" or "," and more, means; NULL: no such kind. */
 const struct store_kind *store_by_name(const char *name);
+/* The position in store_kinds of the kind with this one's name; 0 if there is none. */
+uint32_t store_position(const struct store_kind *);
 
 /* Whether rows->met is done with this row, though memory ran out for one before it. */
 static inline bool store_was_met(const struct rows *rows, uint32_t i) {

@@ -12,6 +12,9 @@
 
 #include <string.h>
 
+const char search_no_replay[] = "the counterexample that was found does not replay: this is a "
+                                "fault of the model's code or of the search";
+
 const uint8_t *worker_walk_initial(struct worker *w, uint32_t which, uint32_t *length) {
   uint8_t *row = walk_row(&w->walk, WALK_PARENT);
   memset(row, 0, w->walk.stride);
@@ -172,6 +175,5 @@ void search_confirm_trail(struct search *s) {
         ts_memory_has_changed(s->ts)
             ? "an error was found, but it does not replay with fresh C memory: add the C "
               "variables that steps depend on to the state with c_track"
-            : "the counterexample that was found does not replay: this is a "
-              "fault of the model's code or of the search";
+            : search_no_replay;
 }

@@ -15,13 +15,6 @@ size_t figures_report_bytes(void) {
   return sizeof(struct report);
 }
 
-static uint32_t index_of(const struct store_kind *kind) {
-  for (uint32_t i = 0; store_kinds[i] != NULL; i++)
-    if (store_kinds[i] == kind)
-      return i + 1;
-  return 0;
-}
-
 static void fill(struct partition *p, struct report *report) {
   const struct search_result *r = &p->result;
   search_report(&p->search);
@@ -29,8 +22,9 @@ static void fill(struct partition *p, struct report *report) {
   report->figures.memory.store.index = NULL;
   report->found = p->worker.found;
   report->lost = p->worker.lost;
-  report->store = r->n_moves == 0 ? 0 : index_of(p->search.store_kind);
-  report->next = r->limit == SEARCH_MEMORY ? index_of(p->search.moving.next) : 0;
+  report->store = r->n_moves == 0 ? 0 : 1 + store_position(p->search.store_kind);
+  const struct store_kind *next = r->limit == SEARCH_MEMORY ? p->search.moving.next : NULL;
+  report->next = next == NULL ? 0 : 1 + store_position(next);
 }
 
 static void add_usage(struct store_usage *sum, const struct store_usage *u, uint32_t n) {

@@ -170,10 +170,6 @@ static void close_team(struct team *t) {
 
 /* ---- searching ------------------------------------------------------------------------- */
 
-static bool is_decided(const struct team *t) {
-  return (t->sum.error != 0 && !t->whole.options->keep_going) || t->cycles > 0;
-}
-
 /* Keeps an entry to spare, for the states beyond the last level. */
 static bool make_room_for_level(struct team *t) {
   if (t->n_ends + 2 <= t->ends_room)
@@ -226,7 +222,7 @@ static void search(struct team *t) {
   const struct search_options *options = t->whole.options;
   const struct status *sum = &t->sum;
   team_each(t, NULL, 0);
-  while (!t->stop && !is_decided(t)) {
+  while (!t->stop && !team_is_decided(t)) {
     const bool is_sent = sum->left == 0 && sum->busy == 0, is_quiet = is_sent && sum->rows == 0;
     const bool looks = t->finds_cycles && !options->keep_going && sum->level_end >= t->at.look;
     if (is_quiet && sum->found == sum->level_end)
@@ -247,11 +243,11 @@ static void search(struct team *t) {
 static void finish(struct team *t) {
   const struct search_options *options = t->whole.options;
   const bool may_be_nearer = t->sum.error > t->at.levels && t->at.levels > 0;
-  if (is_decided(t) && !t->stop && options->deadlock_is_error && may_be_nearer)
+  if (team_is_decided(t) && !t->stop && options->deadlock_is_error && may_be_nearer)
     team_each(t, round_finish_level, t->sum.left);
   if (t->sum.error != 0)
     trace_error(t);
-  if (t->finds_cycles && !t->stop && !is_decided(t) && !owcty_look(t))
+  if (t->finds_cycles && !t->stop && !team_is_decided(t) && !owcty_look(t))
     search_limit(&t->whole, SEARCH_MEMORY);
   if (options->summary != NULL && t->whole.result->limit != SEARCH_ANSWERED)
     figures_merge_summaries(t);

@@ -182,18 +182,14 @@ static void fire_next(struct partition *p) {
     p->status->load++;
   }
   s->is_partial = worker_fire(w, open, &open->cursor, NULL);
-  uint32_t kept = from;
-  for (uint32_t i = from; i < rows->batch.n; i++)
-    if (rows->batch.edge[i].kind != TS_MODEL_ERROR)
-      rows_move(rows, kept++, i);
-  rows->batch.n = kept;
+  worker_keep_states(rows, from);
   worker_hash(w, open, from);
-  for (uint32_t i = from; i < kept; i++) {
+  for (uint32_t i = from; i < rows->batch.n; i++) {
     const uint64_t marks =
         ts_code(ts)->marks(ts, open->row, open->length, rows->batch.edge[i].event);
     rows->number[i] = wire_tag(open->number, each * s->nth++, marks & 1 ? WIRE_ACCEPTING : 0);
   }
-  w->clock.work += kept - from + 1;
+  w->clock.work += rows->batch.n - from + 1;
 }
 
 void sweep_round(struct partition *p) {

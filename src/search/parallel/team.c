@@ -14,13 +14,6 @@
 
 static const double FIGURES_SECONDS = 0.1;
 
-static uint8_t store_index(const struct store_kind *kind) {
-  uint8_t i = 0;
-  while (store_kinds[i] != NULL && store_kinds[i] != kind)
-    i++;
-  return i;
-}
-
 static void describe(struct partition *p) {
   const struct worker *w = &p->worker;
   struct status *s = p->status;
@@ -39,7 +32,7 @@ static void describe(struct partition *p) {
   s->flags = (p->search.stop ? STATUS_STOP : 0) | (p->at.is_partial ? STATUS_PARTIAL : 0) |
              (p->has_news ? STATUS_NEWS : 0);
   s->n_moves = (uint8_t)p->result.n_moves;
-  s->store = s->n_moves == 0 ? 0 : store_index(p->search.store_kind);
+  s->store = s->n_moves == 0 ? 0 : (uint8_t)store_position(p->search.store_kind);
   for (uint32_t g = 0; g < SEARCH_GRADES; g++)
     s->stopped |= (uint8_t)(w->reducer.worth.grade[g].stopped << g);
   if (p->team->keeps_nodes) {
@@ -168,9 +161,8 @@ static void attend(struct team *t) {
 
 void team_save_if_due(struct team *t) {
   const struct status *sum = &t->sum;
-  const bool is_decided = sum->error != 0 && !t->whole.options->keep_going;
   if ((!(sum->flags & STATUS_SAVE) && sum->ending == SEARCH_NO_LIMIT) || t->stop ||
-      is_decided || (sum->flags & STATUS_PARTIAL))
+      team_is_decided(t) || (sum->flags & STATUS_PARTIAL))
     return;
   t->worker.clock.ending = (enum search_limit)sum->ending;
   worker_write_checkpoint(&t->worker);

@@ -190,6 +190,10 @@ void team_save_if_due(struct team *);
 /* Collective: if `fine` is false in some rank, ends the search for lack of memory. */
 bool team_agree(struct team *, bool fine);
 
+static inline bool team_is_decided(const struct team *t) {
+  return (t->sum.error != 0 && !t->whole.options->keep_going) || t->cycles > 0;
+}
+
 static inline struct partition *team_partition(const struct team *t, uint32_t i) {
   return transport_is_local(&t->transport, i) ? t->partition[i - t->transport.first] : NULL;
 }

@@ -42,9 +42,7 @@ bool trace_follow(struct team *t, struct route *path) {
   const uint8_t *row = worker_walk_initial(w, path->event[0].choice, &length);
   for (uint64_t i = 1; i < path->n; i++)
     if (!worker_follow(w, row, &length, TS_NONE, path->event[i].choice, &path->event[i])) {
-      t->whole.result->internal_error =
-          "the counterexample that was found does not replay: this is a "
-          "fault of the model's code or of the search";
+      t->whole.result->internal_error = search_no_replay;
       return false;
     }
   return true;
