@@ -49,7 +49,7 @@ struct budget *budget_open(uint64_t limit) {
     uint64_t free_bytes = machine_free_memory("");
     if (free_bytes == UINT64_MAX)
       free_bytes = BUDGET_UNKNOWN;
-    limit = free_bytes - free_bytes / 16 + own;
+    limit = budget_default_limit(free_bytes, own);
   }
   budget->limit = limit;
   budget->own = own;

@@ -44,6 +44,11 @@ struct budget;
 struct budget *budget_open(uint64_t limit);
 void budget_close(struct budget *);
 
+/* The limit for a process that occupies `own` bytes and may take `free_bytes` more. */
+static inline uint64_t budget_default_limit(uint64_t free_bytes, uint64_t own) {
+  return free_bytes - free_bytes / 16 + own;
+}
+
 /* A share of a budget, for one worker: what it takes counts against `limit` and against the
  * whole. Its own figures do not depend on other shares. Close it before the whole. */
 struct budget *budget_share(struct budget *whole, uint64_t limit);

@@ -27,7 +27,7 @@ void clock_request_stop(void) {
 /* A user who asks twice does not want to wait for a clean end. */
 static void on_signal(int number) {
   (void)number;
-  atomic_store(&stop_requested, true);
+  clock_request_stop();
   signal(SIGINT, SIG_DFL);
   signal(SIGTERM, SIG_DFL);
   signal(SIGHUP, SIG_DFL);

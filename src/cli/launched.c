@@ -31,7 +31,7 @@ static void share_memory(struct options *o, const struct ranks *ranks) {
   if (available == UINT64_MAX || ranks->on_host == 1)
     return;
   if (!memory->given)
-    memory->number = share - share / 16 + machine_own_memory();
+    memory->number = budget_default_limit(share, machine_own_memory());
   else if (memory->number > share && memory->number <= available)
     fprintf(o->messages,
             "warning: --memory is %s for each of the %u ranks on this host, but only %s are "

@@ -1,7 +1,6 @@
 /* cluster.c - commands and agreements between ranks, all made of merges. See cluster.h. */
 #include "driver/cluster.h"
 
-#include "driver/load/headers.h"
 #include "options/settings.h"
 
 #include "base/source.h"
@@ -76,18 +75,19 @@ static uint64_t hash_options(const struct loaded *l) {
 }
 
 /* The sources include files of claims and queries. */
-static uint64_t hash_model(const struct loaded *l) {
+static uint64_t hash_model(const struct loaded *l, uint64_t headers) {
   const struct ts_shape *shape = l->ts->shape;
-  const uint64_t facts[] = {shape->model_hash, ts_stride(shape), shape->n_actions,
-                            headers_hash(l)};
+  const uint64_t facts[] = {shape->model_hash, ts_stride(shape), shape->n_actions, headers};
   uint64_t hash = XXH3_64bits(facts, sizeof facts);
   for (const struct source *s = *arena_sources(l->arena); s != NULL; s = s->earlier)
     hash = XXH3_64bits_withSeed(s->text, s->length, hash);
   return hash;
 }
 
-struct cluster_identity cluster_identify(const struct loaded *l, uint64_t set) {
-  return (struct cluster_identity){hash_program(), hash_options(l), hash_model(l), set};
+struct cluster_identity cluster_identify(const struct loaded *l, uint64_t headers,
+                                         uint64_t set) {
+  return (struct cluster_identity){hash_program(), hash_options(l), hash_model(l, headers),
+                                   set};
 }
 
 const char *cluster_difference(const struct cluster_identity *a,

@@ -46,8 +46,9 @@ void cluster_fail(struct cluster_failure *, uint32_t status, const char *why);
  * which is named unless it is rank 0. */
 bool cluster_agree(struct ranks *, struct cluster_failure *);
 
-/* Of the compiled model. `set` identifies the checkpoint that is resumed. */
-struct cluster_identity cluster_identify(const struct loaded *, uint64_t set);
+/* Of the compiled model, with its headers_hash(). `set` identifies the checkpoint that is
+ * resumed. */
+struct cluster_identity cluster_identify(const struct loaded *, uint64_t headers, uint64_t set);
 /* What differs from rank 0, as a sentence, or NULL. */
 const char *cluster_difference(const struct cluster_identity *,
                                const struct cluster_identity *);

@@ -88,16 +88,17 @@ static bool load(struct driver *d) {
   bool fine = loaded_start(l, d->plan.o) && reserve_for_ranks(d);
   if (fine) {
     arena_guard_last(l->arena, &d->spent);
-    const bool lacks_ranks = d->plan.o->value[OPTION_RESUME].given && ranks_refusal(d) != NULL;
+    const char *refusal = ranks_refusal(d);
     const char *why =
-        lacks_ranks ? ranks_refusal(d)
-                    : checkpoint_open(&d->checkpoint, d->plan.o, l, &d->plan.search.checkpoint);
+        refusal != NULL && d->plan.o->value[OPTION_RESUME].given
+            ? refusal
+            : checkpoint_open(&d->checkpoint, d->plan.o, l, &d->plan.search.checkpoint);
     set_options(d, l->o);
     d->plan.invariant = loaded_invariants(l, d->plan.o, &d->plan.n_invariants);
     if (why == NULL)
       why = methods_read(&d->plan.methods, d->plan.o, l, &d->plan.search);
     if (why == NULL)
-      why = ranks_refusal(d);
+      why = refusal;
     if (why != NULL)
       return job_refuse(&d->job, why);
     if (d->checkpoint.resume != NULL) {
@@ -117,7 +118,8 @@ static bool load(struct driver *d) {
   if (!fine)
     return load_failed(d);
   d->outcome->shape = l->ts->shape;
-  d->checkpoint.headers = d->checkpoint.sink == NULL ? 0 : headers_hash(l);
+  if (d->checkpoint.sink != NULL || d->plan.ranks != NULL)
+    d->checkpoint.headers = headers_hash(l);
   d->plan.is_automatic = d->checkpoint.resume != NULL ? d->checkpoint.stage.is_automatic != 0
                                                       : stages_apply(d->plan.o, l);
   d->checkpoint.stage = (struct checkpoint_stage){l->merging, d->plan.is_automatic};
@@ -126,7 +128,7 @@ static bool load(struct driver *d) {
   d->outcome->order = d->plan.order;
   rerun_prepare(&d->rerun, l, &d->checkpoint);
   if (d->plan.ranks != NULL)
-    d->identity = cluster_identify(l, d->checkpoint.resumed.id);
+    d->identity = cluster_identify(l, d->checkpoint.headers, d->checkpoint.resumed.id);
   if (why == NULL && !follows(d))
     why = checkpoint_keep_old(&d->checkpoint, l->arena);
   return why == NULL || job_refuse(&d->job, why);
