@@ -42,7 +42,7 @@ static bool asks_no_more(const struct attempt *a) {
 static void report(struct attempt *a, const struct pump *pump) {
   struct search_result *r = &a->result;
   budget_free(r->budget, BUDGET_OTHER, r->error.trail.event, r->trail_bytes);
-  r->trail_bytes = (pump->n_events + (size_t)1) * sizeof *pump->event;
+  r->trail_bytes = pump_bytes(pump);
   r->error = (struct search_error){.kind = SEARCH_UNBOUNDED,
                                    .index = TS_FLAWS * pump->place + TS_UNBOUNDED,
                                    .trail = {0, pump->n_events, pump->n_repeated, pump->event}};
@@ -77,8 +77,7 @@ bool widen_search(struct attempt *a, bool is_tentative, double deadline) {
        pump_find(net, LEAST_WORK + (is_open ? 0 : WORK_FACTOR * r->work), deadline, &pump)))
     report(a, &pump);
   else if (is_known)
-    budget_free(a->plan->loaded->budget, BUDGET_OTHER, pump.event,
-                (pump.n_events + (size_t)1) * sizeof *pump.event);
+    budget_free(a->plan->loaded->budget, BUDGET_OTHER, pump.event, pump_bytes(&pump));
   return counts;
 }
 
@@ -89,8 +88,7 @@ static bool is_unbounded(const struct attempt *a, double deadline) {
     return a->result.error.kind == SEARCH_UNBOUNDED;
   if (!pump_find(may_overflow(a), LEAST_WORK + WORK_FACTOR * a->result.work, deadline, &pump))
     return false;
-  budget_free(a->plan->loaded->budget, BUDGET_OTHER, pump.event,
-              (pump.n_events + (size_t)1) * sizeof *pump.event);
+  budget_free(a->plan->loaded->budget, BUDGET_OTHER, pump.event, pump_bytes(&pump));
   return true;
 }
 

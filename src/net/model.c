@@ -450,6 +450,12 @@ const char *net_why_forward(const struct net *net) {
                                               : NULL;
 }
 
+const uint8_t *net_initial(const struct net_model *model) {
+  uint8_t *initial = arena_alloc(model->net->arena, model->layout->bytes + 8u);
+  ts_code(&model->ts)->initial(&model->ts, 0, initial);
+  return initial;
+}
+
 bool net_group_enabled(const struct net_model *model, uint32_t group, const uint8_t *state) {
   const struct net_group *g = &model->net->transition_group[group];
   for (uint32_t i = 0; i < g->n; i++) {

@@ -72,6 +72,9 @@ static inline const struct net_model *net_model_of(const struct ts *ts) {
 /* The same of any ts: NULL if it is no net. */
 const struct net_model *net_model_if(const struct ts *);
 
+/* The initial marking, in the net's arena. */
+const uint8_t *net_initial(const struct net_model *);
+
 /* Whether a transition of the text is enabled, for some colours. */
 bool net_group_enabled(const struct net_model *, uint32_t group, const uint8_t *state);
 

@@ -162,7 +162,7 @@ static bool write_path(const struct tree *t, struct pump *pump) {
   for (const struct node *at = last; at->parent != TS_NONE; at = node_at(t, at->parent))
     n++;
   pump->n_events = n;
-  pump->event = budget_alloc(t->budget, BUDGET_OTHER, (n + (size_t)1) * sizeof *pump->event);
+  pump->event = budget_alloc(t->budget, BUDGET_OTHER, pump_bytes(pump));
   for (const struct node *at = last; pump->event != NULL && n > 0; at = node_at(t, at->parent))
     pump->event[--n] = (struct ts_event){at->action, 0};
   return pump->event != NULL;

@@ -7,8 +7,12 @@
 struct pump { /* events from the initial marking, of which the last ones can repeat forever */
   uint32_t place; /* gains tokens each time */
   uint32_t n_events, n_repeated;
-  struct ts_event *event; /* n_events + 1 of them, from BUDGET_OTHER; the caller frees them */
+  struct ts_event *event; /* pump_bytes() from BUDGET_OTHER; the caller frees them */
 };
+
+static inline size_t pump_bytes(const struct pump *pump) {
+  return (pump->n_events + (size_t)1) * sizeof *pump->event;
+}
 
 /* Looks for a shortest one within so much work (roughly: events), and before the deadline
  * unless that is 0. False proves nothing. */

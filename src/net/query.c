@@ -111,10 +111,8 @@ static enum net_answer answer_at_once(const struct net *net, const struct net_qu
 void net_queries_use(struct net_queries *q, const struct net_model *model) {
   if (q->model == model)
     return;
-  uint8_t *initial = arena_alloc(model->net->arena, model->layout->bytes + 8u);
-  ts_code(&model->ts)->initial(&model->ts, 0, initial);
   q->model = model;
-  q->initial = initial;
+  q->initial = net_initial(model);
 }
 
 void net_queries_begin(struct net_queries *q, const struct net_model *model,

@@ -28,9 +28,7 @@ static void begin_component(struct terminal *t) {
 
 void terminal_open(struct terminal *t, const struct net_model *model, unsigned asked) {
   const struct net *net = model->net;
-  uint8_t *initial = arena_alloc(net->arena, model->layout->bytes + 8u);
-  ts_code(&model->ts)->initial(&model->ts, 0, initial);
-  *t = (struct terminal){.model = model, .asked = asked, .initial = initial};
+  *t = (struct terminal){.model = model, .asked = asked, .initial = net_initial(model)};
   t->anywhere.group = ARENA_ARRAY(net->arena, net->n_transition_groups, uint32_t);
   t->here.group = ARENA_ARRAY(net->arena, net->n_transition_groups, uint32_t);
   list_all(t, &t->anywhere, TERMINAL_SOUND);
