@@ -57,6 +57,7 @@ static const char too_large[] = "it is larger than 256 MiB";
 struct input { /* a file being read */
   int file;
   uint64_t device, inode;
+  bool is_regular;
   char *at;
   size_t length, capacity; /* capacity leaves room for a newline and a NUL */
 };
@@ -123,8 +124,9 @@ static bool read_input(struct arena *arena, struct input *in, const char **why) 
     return false;
   in->device = status.st_dev;
   in->inode = status.st_ino;
+  in->is_regular = S_ISREG(status.st_mode);
   /* One byte more than the file, so that its end is seen without growing. */
-  in->capacity = S_ISREG(status.st_mode) ? (size_t)status.st_size + 1 : (size_t)64 << 10;
+  in->capacity = in->is_regular ? (size_t)status.st_size + 1 : (size_t)64 << 10;
   in->at = arena_alloc(arena, in->capacity + 2);
   return read_all(arena, in, why);
 }
@@ -156,16 +158,36 @@ struct source *source_read(struct arena *arena, const char *path, const char **w
   return source_read_as(arena, path, false, why);
 }
 
-struct source *source_read_as(struct arena *arena, const char *path, bool exact,
-                              const char **why) {
+static struct source *make_exact(struct arena *arena, const char *name, const char *text,
+                                 const struct input *in) {
+  struct source *source = source_make(arena, name, text, (uint32_t)in->length);
+  source->is_exact = true;
+  source->device = in->device;
+  source->inode = in->inode;
+  return source;
+}
+
+/* What takes the place of reading the file, or NULL. */
+static const struct source *find_known(struct arena *arena, const char *path, const char *name,
+                                       bool exact) {
   struct arena *outer = arena_outer(arena);
   const struct source *known = outer == NULL ? NULL : source_of_name(outer, path);
+  if (known != NULL || !exact)
+    return known;
+  known = source_of_name(arena, name);
+  return known == NULL ? NULL : known->uncleaned;
+}
+
+struct source *source_read_as(struct arena *arena, const char *path, bool exact,
+                              const char **why) {
+  const bool standard = strcmp(path, "-") == 0;
+  const char *name = standard ? "<stdin>" : path;
+  const struct source *known = find_known(arena, path, name, exact);
   if (known != NULL) {
     struct source *copy = ARENA_NEW(arena, struct source);
     *copy = *known;
     return add_read(arena, copy);
   }
-  const bool standard = strcmp(path, "-") == 0;
   /* Without O_NONBLOCK, opening a pipe that nobody writes to would not return. */
   const int flags = O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY;
   struct input in = {.file = standard ? STDIN_FILENO : open(path, flags)};
@@ -181,13 +203,16 @@ struct source *source_read_as(struct arena *arena, const char *path, bool exact,
     return NULL;
   }
   in.at[in.length] = '\0';
-  const char *name = standard ? "<stdin>" : path;
-  struct source *source =
-      exact ? source_make(arena, name, in.at, (uint32_t)in.length)
-            : make_clean(arena, name, (struct clean_text){in.at, in.length}, why);
+  if (exact)
+    return add_read(arena, make_exact(arena, name, in.at, &in));
+  const struct source *uncleaned =
+      standard || !in.is_regular
+          ? make_exact(arena, name, arena_text(arena, in.at, in.length), &in)
+          : NULL;
+  struct source *source = make_clean(arena, name, (struct clean_text){in.at, in.length}, why);
   if (source == NULL)
     return NULL;
-  source->is_exact = exact;
+  source->uncleaned = uncleaned;
   source->device = in.device;
   source->inode = in.inode;
   return add_read(arena, source);

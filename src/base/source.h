@@ -14,9 +14,10 @@ struct source {
   uint32_t length;
   const uint32_t *line; /* start of each line */
   uint32_t n_lines;
-  const struct source *earlier; /* of those that were read from files into the same arena */
-  uint64_t device, inode;       /* of that file */
-  bool was_cleaned;             /* cleaning changed its bytes */
+  const struct source *earlier;   /* of those that were read from files into the same arena */
+  const struct source *uncleaned; /* of a pipe or standard input, which cannot be read again */
+  uint64_t device, inode;         /* of that file */
+  bool was_cleaned;               /* cleaning changed its bytes */
   bool is_exact; /* it is read without cleaning, and so are the files that it includes */
 };
 

@@ -184,7 +184,7 @@ static bool load_model(struct show *s) {
   l->how.n_asked = s->file.n_invariants;
   if (!parse_model(s, &is_same))
     return false;
-  if (!is_same && was_cleaned(l) && strcmp(l->path, "-") != 0) {
+  if (!is_same && was_cleaned(l)) {
     l->diag = diag_open(l->arena);
     l->how.is_exact = l->is_silent = true;
     is_same = parse_model(s, &is_same) && is_same;

@@ -4,6 +4,7 @@
     texts.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
 """
 
+import subprocess
 import sys
 
 from harness import main
@@ -80,6 +81,10 @@ def check_trails_of_a_release_hash_the_bytes(t):
     """This trail holds the hash of the model's bytes with CR LF and no last newline, as the releases wrote it."""
     (t.folder / "m.dve").write_bytes(DVE.replace("\n", "\r\n").rstrip().encode())
     t.run("trail", "m.dve", t.file("m.trail", OLD_TRAIL))
+    for pipe in ["-", "/dev/stdin"]:
+        done = subprocess.run([t.cairn, "trail", pipe, "m.trail"], input=(t.folder / "m.dve").read_bytes(),
+                              cwd=t.folder, env=t.environment, capture_output=True, timeout=60, check=False)
+        assert done.returncode == 0 and done.stdout.startswith(b"violated: assertion"), (pipe, done)
     t.file("m.dve", DVE.replace("< 5", "< 6"))
     t.error("trail", "m.dve", "m.trail", says="is not a trail of")
 
