@@ -10,7 +10,7 @@
 #   make race       the tests of threads under ThreadSanitizer
 #   make counts     counts of all reference models up to two million states, both compilers, every exact store
 #   make promela    Promela: counts of all reference models, their automata and random models beside Spin
-#   make spin       30 command sequences of Spin's users, with the real Spin and with cairn spin
+#   make spin       30 command sequences of Spin's users and 2,000 random models, with the real Spin and with cairn spin
 #   make nets       Petri nets: counts of all reference nets up to two million markings, formulas, random nets
 #   make soundness  every way to search: on a million tiny random systems, then on real models (hours)
 #   make ltl        a hundred thousand formulas against their meaning, and the table of sizes beside Spin's
@@ -101,6 +101,7 @@ counts: all
 
 spin: all
 	@tests/promela/scripts.py --cairn build/cairn --all
+	@tests/promela/random_scripts.py --cairn build/cairn --count 2000
 
 promela: all
 	@tests/promela/counts.py --cairn build/cairn --compilers tcc,cc

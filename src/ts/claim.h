@@ -70,6 +70,10 @@ struct claim {
   const struct ts_fault *fault;
 };
 
+/* After the name of a Promela formula: its claim also accepts at the processes' accept labels.
+ */
+#define CLAIM_WITH_LABELS "+accept"
+
 /* Whether it is about labels, and not a claim with a name. */
 static inline bool claim_is_label(const struct claim *claim) {
   return claim->kind == CLAIM_ACCEPTANCE || claim->kind == CLAIM_PROGRESS;

@@ -26,14 +26,27 @@ def pan(t, *flags):
     return subprocess.run(["./pan"], cwd=t.folder, env=t.environment, capture_output=True, text=True, check=True).stdout
 
 
-def check_accept_labels_beside_a_claim(t):
+def check_claim_restricts_accept_labels(t):
     said = verify(t, "byte x; init { x = 1; x = 2; assert(0); accept: skip }\nltl p { <> (x == 1) }\n")
-    assert "errors: 0" in said and CUT in said and "-DNOCLAIM" in said and t.files() == ["m.pml"], said
+    assert "errors: 0" in said and CUT not in said and t.files() == ["m.pml"], said
     loops = "byte x; init { x = 1; accept: do :: x = 1 od }\n"
-    said = verify(t, loops + "never { do :: x == 0 od }\n")
-    assert "acceptance cycle" in said and "without the claim" in said, said
-    said = verify(t, loops + "never { do :: true od }\n")
-    assert "acceptance cycle" in said and "without the claim" not in said, said
+    for claim in ["never { do :: x == 0 od }", "ltl p { <> (x == 1) }"]:
+        said = verify(t, loops + claim + "\n")
+        assert "errors: 0" in said and CUT not in said, said
+    for claim in ["never { do :: true od }", "ltl p { [] (x < 2) }"]:
+        assert "pan:1: acceptance cycle" in verify(t, loops + claim + "\n")
+        assert "START OF CYCLE" in t.run("spin", "-t", "m.pml").stdout
+        assert "errors: 0" in verify(t, loops + claim + "\n", "-safety")
+    waits = "byte x; active proctype P() { accept: x == 1 || x == 0 }\nactive proctype Q() { do :: x = 1 - x od }\n"
+    assert "pan:1: acceptance cycle" in verify(t, waits + "ltl p { [] (x < 2) }\n")
+    assert "errors: 0" in verify(t, waits + "ltl p { [] (x < 2) }\n", "-a", "-f")
+
+
+def check_formula_that_always_holds_hides_no_error(t):
+    holds = "#define N 2\nltl p { [] (N > 0) }\n"
+    assert "pan:1: assertion violated" in verify(t, FAILS + holds)
+    assert "pan:1: acceptance cycle" in verify(t, "byte x; init { accept: do :: x = 1 - x od }\n" + holds)
+    assert "errors: 0" in verify(t, "byte x; init { x == 1 }\n" + holds, "-safety")
 
 
 def check_cycle_search_leaves_out_end_states(t):

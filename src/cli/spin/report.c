@@ -152,9 +152,7 @@ static void print_figures(const struct spin *s, const struct outcome *outcome) {
 void spin_print_summary(const struct spin *s, const struct spin_search *search,
                         const struct outcome *outcome) {
   const struct search_result *r = outcome->result;
-  const bool is_cut = is_incomplete(outcome) || search->unfinished != NULL;
-  if (search->unfinished != NULL)
-    printf("pan: %s\n", search->unfinished);
+  const bool is_cut = is_incomplete(outcome);
   printf("\n(Cairn %s, with the command line of Spin Version 6.5.2)\n", outcome->version);
   if (is_cut)
     puts("Warning: Search not completed");

@@ -155,8 +155,7 @@ int spin_verify(struct spin *);
 struct spin_search { /* what was looked for */
   const char *claim; /* or NULL */
   bool acceptance, progress;
-  bool skips_ends;        /* because of -a */
-  const char *unfinished; /* why a part was left out, or NULL */
+  bool skips_ends; /* because of -a or a claim */
 };
 
 /* The line "pan:1: …", if there is an error. */

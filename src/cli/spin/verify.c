@@ -1,8 +1,8 @@
 /* verify.c - pan and spin -run: from the settings to searches of the driver.
  *
- * As in pan, one claim runs, and cycles are errors only with -a or -l. Cairn searches for
- * cycles through the accept labels of processes separately, so these get a second search if the
- * first finds no error. The claim does not restrict that search, whereas it does in pan.
+ * As in pan, one claim runs, and cycles are errors only with -a or -l. The accept labels of
+ * processes count as the claim's own. Without a claim they get a second search, if the first
+ * finds no error.
  */
 #include "cli/spin/spin.h"
 
@@ -23,8 +23,9 @@ struct verification {
   struct spin_search search;
   /* Of the model. */
   bool has_claims, has_trace, has_accept_labels, claim_has_cycles, writes_trails;
-  bool any_accepts;     /* some process or claim has accept labels in pan */
-  bool claim_restricts; /* it may exclude runs */
+  bool any_accepts; /* some process or claim has accept labels in pan */
+  bool claim_is_formula;
+  bool runs_claim;
 };
 
 /* ---- what to search for ----------------------------------------------------------------- */
@@ -66,7 +67,11 @@ static bool choose_claim(struct verification *v, const struct loaded *l) {
   if (claim != NULL) {
     v->search.claim = arena_printf(s->arena, "%s", claim->name);
     v->claim_has_cycles = claim->has_cycles;
-    v->claim_restricts = !claim_follows_all(claim);
+    v->claim_is_formula = claim->kind == CLAIM_FORMULA;
+    /* The automaton of a formula that always holds, such as [] (N > 0) for a constant, is
+     * empty. Spin's is not, so pan still finds the model's own errors. */
+    v->runs_claim =
+        !v->claim_is_formula || claim->first[claim->initial] < claim->first[claim->initial + 1];
   }
   return true;
 }
@@ -112,7 +117,7 @@ static bool choose_cycles(struct verification *v) {
                           (v->search.claim != NULL || v->has_accept_labels);
   v->search.progress = spin_has(s, SPIN_PROGRESS);
   v->search.acceptance = !spin_has(s, SPIN_NP) && (spin_has(s, SPIN_ACCEPTANCE) || is_implied);
-  v->search.skips_ends = v->search.acceptance && v->any_accepts;
+  v->search.skips_ends = (v->search.acceptance && v->any_accepts) || v->search.claim != NULL;
   const char *why = contradiction(s, &v->search);
   if (why != NULL)
     return !fail_with(SPIN_FAILED, "%s", why);
@@ -130,16 +135,20 @@ static bool choose_cycles(struct verification *v) {
 /* --claim none would also switch off a trace. */
 static void add_property(struct verification *v, struct spin_words *words, bool of_labels) {
   struct spin *s = v->s;
-  const bool is_np = spin_has(s, SPIN_NP), has_claim = v->search.claim != NULL && !of_labels;
+  const bool is_np = spin_has(s, SPIN_NP), has_claim = v->runs_claim;
+  const bool joins =
+      has_claim && v->claim_is_formula && v->has_accept_labels && v->search.acceptance;
+  const bool leaves_claim =
+      !has_claim && (spin_has(s, SPIN_NO_CLAIM) || v->search.claim != NULL);
   if (has_claim)
-    spin_add(s, words, "--claim=%s", v->search.claim);
-  else if (of_labels || (v->has_claims && !v->has_trace && spin_has(s, SPIN_NO_CLAIM)))
+    spin_add(s, words, "--claim=%s%s", v->search.claim, joins ? CLAIM_WITH_LABELS : "");
+  else if (of_labels || (v->has_claims && !v->has_trace && leaves_claim))
     spin_add(s, words, "--claim=none");
-  else if (spin_has(s, SPIN_NO_CLAIM) && !is_np)
+  else if (leaves_claim && !is_np)
     spin_add(s, words, "--property=safety");
   if (of_labels || is_np)
     spin_add(s, words, of_labels ? "--property=acceptance" : "--property=progress");
-  if (spin_has(s, SPIN_FAIR) && (of_labels || is_np || v->claim_has_cycles))
+  if (spin_has(s, SPIN_FAIR) && (of_labels || is_np || joins || v->claim_has_cycles))
     spin_add(s, words, "--fairness=weak");
   if (spin_has(s, SPIN_NO_XR_XS) || spin_has(s, SPIN_NO_REDUCE))
     spin_add(s, words, "--no-xr-xs");
@@ -264,25 +273,6 @@ static bool is_clean(const struct driver *d) {
          outcome->result->limit == SEARCH_NO_LIMIT;
 }
 
-/* The first search met no error, so one that is not a cycle lies outside the claim's scope. It
- * has stopped the search for cycles, and the first search is repeated for the report. */
-static struct driver *search_labels(struct verification *v) {
-  struct driver *d = search(v, true);
-  const struct search_result *r = d == NULL ? NULL : driver_result(d)->outcome->result;
-  if (r == NULL || r->error.kind == SEARCH_NO_ERROR || !v->claim_restricts)
-    return d;
-  if (r->error.kind == SEARCH_ACCEPTANCE || r->figures.errors > 1 ||
-      spin_has(v->s, SPIN_ALL_TRAILS)) {
-    puts("warning: accept labels of processes were checked without the claim, which may "
-         "exclude this run");
-    return d;
-  }
-  driver_close(d);
-  v->search.unfinished = "an error outside the scope of the claim stopped the check of accept "
-                         "labels; -DNOCLAIM shows it";
-  return search(v, false);
-}
-
 /* pan ends with 0 whatever it has found. Without -e it writes a trail at the last error that -c
  * allows. */
 static int report(const struct verification *v, struct driver *d) {
@@ -308,9 +298,9 @@ int spin_verify(struct spin *s) {
     s->set[SPIN_CORES] = NULL; /* errors and trails are numbered by one thread */
   clock_watch_signals();
   struct driver *d = search(&v, false);
-  if (is_clean(d) && v.search.acceptance && v.has_accept_labels) {
+  if (is_clean(d) && v.search.acceptance && v.has_accept_labels && !v.runs_claim) {
     driver_close(d);
-    d = search_labels(&v);
+    d = search(&v, true);
   }
   const int status = d == NULL ? SPIN_FAILED : report(&v, d);
   driver_close(d);

@@ -1,4 +1,4 @@
-/* claim.c - never claims, formulas and labels as claims.
+/* claim.c - never claims as automata, and the choice among a model's claims.
  *
  * A never claim is an automaton already: its places of control are the states, and a step
  * is an edge that reads the state that the system is in. As Spin runs it, the claim makes the
@@ -267,15 +267,6 @@ static void expand(struct claiming *c, const struct flow_node *node, const struc
 
 /* ---- a never claim ---------------------------------------------------------------------- */
 
-static bool labels_accept(const struct promela_lower *l) {
-  for (uint32_t i = 0; i < l->model->proctypes.n; i++)
-    for (uint32_t k = 0; l->frame[i].process != NULL && k < l->frame[i].process->n_locations;
-         k++)
-      if ((l->frame[i].process->location[k].flags & IR_ACCEPTING) != 0)
-        return true;
-  return false;
-}
-
 static void make_edges(struct claiming *c, struct claim *claim) {
   const struct flow *f = &c->frame->flow;
   const uint32_t stops = f->n_locations, n = c->is_stepwise ? 2 * stops : stops;
@@ -297,10 +288,6 @@ static void make_edges(struct claiming *c, struct claim *claim) {
   claim->edge = c->edges.at;
   claim->first = first;
   claim->is_error = is_error;
-}
-
-static struct ir_expr *accepted(struct promela_lower *l) {
-  return lower_new(l, IR_ACCEPTED, (struct span){l->model->source, 0, 0});
 }
 
 /* The last two faults of a claim with variables: see ts/product/claim_steps.c. */
@@ -335,8 +322,8 @@ static const char *make_never(struct promela_lower *l, struct lower_frame *frame
   const char *why = lower_claim_variables(l, frame);
   if (why != NULL)
     return why;
-  if (labels_accept(l)) {
-    lower_atom_of(l, "accept", accepted(l), c.first, &c.accepted, &many);
+  if (lower_has_accept_labels(l)) {
+    lower_atom_of(l, "accept", lower_accepted(l), c.first, &c.accepted, &many);
     claim->has_cycles = true;
   }
   make_edges(&c, claim);
@@ -346,30 +333,6 @@ static const char *make_never(struct promela_lower *l, struct lower_frame *frame
   claim->n_faults = c.faults.n;
   claim->fault = c.faults.at;
   return c.why;
-}
-
-/* ---- labels ----------------------------------------------------------------------------- */
-
-/* Spin's: do :: true :: np_ -> break od; accept: do :: np_ od */
-static void add_progress(struct promela_lower *l) {
-  static const struct claim_cube cube[] = {{0, 0}, {1, 0}};
-  static const struct claim_edge edge[] = {
-      {0, 0, 0, &cube[0], 1, 0, 0}, {0, 1, 0, &cube[1], 1, 0, 0}, {1, 1, 1, &cube[1], 1, 0, 0}};
-  static const uint32_t first[] = {0, 2, 3};
-  struct ir_expr *np = lower_new(l, IR_NONPROGRESS, (struct span){l->model->source, 0, 0});
-  const uint32_t atom = ir_add_atom(&l->ir, "np_", (struct span){0}, np);
-  *ARENA_PUSH(l->arena, &l->ir.claims) = (struct claim){.kind = CLAIM_PROGRESS,
-                                                        .stutters = true,
-                                                        .name = "progress",
-                                                        .what = "labels progress",
-                                                        .n_states = 2,
-                                                        .n_marks = 1,
-                                                        .edge = edge,
-                                                        .first = first,
-                                                        .first_atom = atom,
-                                                        .n_atoms = 1,
-                                                        .ends = true,
-                                                        .has_cycles = true};
 }
 
 /* ---- all -------------------------------------------------------------------------------- */
@@ -398,15 +361,33 @@ static void add(struct promela_lower *l, const struct claim *claim, const char *
     l->ir.unchecked[l->ir.n_unchecked++] = arena_printf(l->arena, "%s (%s)", claim->what, why);
 }
 
+/* The claim NAME+accept exists only if it is asked for by name. */
+static void add_with_labels(struct promela_lower *l, const struct language_options *o,
+                            const struct promela_formula *formula) {
+  const char *name = arena_printf(l->arena, "%s" CLAIM_WITH_LABELS, formula->name), *why = NULL;
+  struct claim claim;
+  if (o->n_claims == 0 || !is_chosen(o, name))
+    return;
+  if (lower_formula(l, formula, &claim, &why))
+    why = lower_join_accept_labels(l, &claim);
+  claim.kind = CLAIM_AUTOMATON;
+  claim.name = name;
+  claim.alias = NULL;
+  claim.what = arena_printf(l->arena, "claim %s", name);
+  add(l, &claim, why);
+}
+
 void lower_claims(struct promela_lower *l, const struct language_options *o) {
   const struct promela_model *model = l->model;
   struct claim claim;
   const char *why;
   lower_name_formulas(l);
   l->in_claim = true;
-  for (uint32_t i = 0; i < model->formulas.n; i++)
+  for (uint32_t i = 0; i < model->formulas.n; i++) {
     if (is_taken(l, o, model->formulas.at[i]->name, model->formulas.at[i]->alias))
       add(l, &claim, lower_formula(l, model->formulas.at[i], &claim, &why) ? NULL : why);
+    add_with_labels(l, o, model->formulas.at[i]);
+  }
   for (uint32_t i = 0; i < model->proctypes.n; i++)
     if (model->proctypes.at[i]->kind == PROMELA_NEVER &&
         is_taken(l, o, model->proctypes.at[i]->name, NULL)) {
@@ -414,8 +395,8 @@ void lower_claims(struct promela_lower *l, const struct language_options *o) {
       add(l, &claim, why);
     }
   l->in_claim = false;
-  if (o->acceptance && labels_accept(l))
-    ir_add_acceptance(&l->ir, "a label 'accept'", (struct span){0}, accepted(l));
+  if (o->acceptance && lower_has_accept_labels(l))
+    ir_add_acceptance(&l->ir, "a label 'accept'", (struct span){0}, lower_accepted(l));
   if (o->progress)
-    add_progress(l);
+    lower_progress_claim(l);
 }

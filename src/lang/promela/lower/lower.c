@@ -119,7 +119,8 @@ static void push_unchecked(struct promela_lower *l, const char *text) {
 
 static void lower_unchecked(struct promela_lower *l) {
   const struct promela_model *model = l->model;
-  l->ir.unchecked = ARENA_ARRAY(l->arena, model->formulas.n + model->proctypes.n, const char *);
+  l->ir.unchecked =
+      ARENA_ARRAY(l->arena, 2 * model->formulas.n + model->proctypes.n, const char *);
   for (uint32_t i = 0; i < model->proctypes.n; i++) {
     const struct promela_proctype *p = model->proctypes.at[i];
     if (is_system(p) && p->deterministic && !l->frame[i].process->is_deterministic)

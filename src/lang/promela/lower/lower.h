@@ -230,6 +230,17 @@ bool lower_atom(struct promela_lower *, const struct promela_expr *, uint32_t fi
 bool lower_atom_of(struct promela_lower *, const char *text, struct ir_expr *, uint32_t first,
                    struct claim_cube *, bool *many);
 
+/* ---- labels.c ---- */
+
+bool lower_has_accept_labels(const struct promela_lower *);
+/* The condition that some process is at an accept label. */
+struct ir_expr *lower_accepted(struct promela_lower *);
+/* Makes the claim that lower_formula() made last accept there too, as a never claim does.
+ * Returns why that is not possible, or NULL. */
+const char *lower_join_accept_labels(struct promela_lower *, struct claim *);
+/* Adds the claim that accepts cycles without progress. */
+void lower_progress_claim(struct promela_lower *);
+
 /* ---- lower.c ---- */
 
 /* The model, or NULL after reports. */

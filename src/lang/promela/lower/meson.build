@@ -1,2 +1,2 @@
-lang_sources += files('claim.c', 'claim_names.c', 'embedded.c', 'members.c', 'exclusive.c', 'expr.c', 'fold.c', 'formula.c', 'hidden.c', 'lower.c', 'message.c', 'print.c', 'process.c', 'remote.c', 'scan.c', 'step.c',
+lang_sources += files('claim.c', 'claim_names.c', 'embedded.c', 'members.c', 'exclusive.c', 'expr.c', 'fold.c', 'formula.c', 'hidden.c', 'labels.c', 'lower.c', 'message.c', 'print.c', 'process.c', 'remote.c', 'scan.c', 'step.c',
   'synthetic.c', 'trace.c', 'variables.c')

@@ -1,0 +1,74 @@
+/* labels.c - the claims that the accept and progress labels of processes make. */
+#include "lang/promela/lower/lower.h"
+
+bool lower_has_accept_labels(const struct promela_lower *l) {
+  for (uint32_t i = 0; i < l->model->proctypes.n; i++)
+    for (uint32_t k = 0; l->frame[i].process != NULL && k < l->frame[i].process->n_locations;
+         k++)
+      if ((l->frame[i].process->location[k].flags & IR_ACCEPTING) != 0)
+        return true;
+  return false;
+}
+
+struct ir_expr *lower_accepted(struct promela_lower *l) {
+  return lower_new(l, IR_ACCEPTED, (struct span){l->model->source, 0, 0});
+}
+
+/* Spin's: do :: true :: np_ -> break od; accept: do :: np_ od */
+void lower_progress_claim(struct promela_lower *l) {
+  static const struct claim_cube cube[] = {{0, 0}, {1, 0}};
+  static const struct claim_edge edge[] = {
+      {0, 0, 0, &cube[0], 1, 0, 0}, {0, 1, 0, &cube[1], 1, 0, 0}, {1, 1, 1, &cube[1], 1, 0, 0}};
+  static const uint32_t first[] = {0, 2, 3};
+  struct ir_expr *np = lower_new(l, IR_NONPROGRESS, (struct span){l->model->source, 0, 0});
+  const uint32_t atom = ir_add_atom(&l->ir, "np_", (struct span){0}, np);
+  *ARENA_PUSH(l->arena, &l->ir.claims) = (struct claim){.kind = CLAIM_PROGRESS,
+                                                        .stutters = true,
+                                                        .name = "progress",
+                                                        .what = "labels progress",
+                                                        .n_states = 2,
+                                                        .n_marks = 1,
+                                                        .edge = edge,
+                                                        .first = first,
+                                                        .first_atom = atom,
+                                                        .n_atoms = 1,
+                                                        .ends = true,
+                                                        .has_cycles = true};
+}
+
+/* A copy of the edge for the letters in which the atom has this value. */
+static struct claim_edge narrowed(struct arena *arena, struct claim_edge edge,
+                                  struct claim_cube atom) {
+  struct claim_cube *cube = ARENA_ARRAY(arena, edge.n_cubes, struct claim_cube);
+  for (uint32_t i = 0; i < edge.n_cubes; i++)
+    cube[i] = (struct claim_cube){edge.cube[i].yes | atom.yes, edge.cube[i].no | atom.no};
+  edge.cube = cube;
+  edge.marks = atom.yes != 0;
+  return edge;
+}
+
+/* Every state of a formula's automaton can still reach acceptance, so it follows a run for as
+ * long as the formula may fail on it. The joined claim is therefore stutter-invariant if the
+ * formula is. */
+const char *lower_join_accept_labels(struct promela_lower *l, struct claim *claim) {
+  struct claim_cube at;
+  bool many = false;
+  if (!lower_atom_of(l, "accept", lower_accepted(l), claim->first_atom, &at, &many))
+    return "more than 64 different conditions";
+  struct claim_edge *edge =
+      ARENA_ARRAY(l->arena, 2 * (size_t)claim->first[claim->n_states], struct claim_edge);
+  uint32_t *first = ARENA_ARRAY(l->arena, claim->n_states + (size_t)1, uint32_t), n = 0;
+  for (uint32_t s = 0; s < claim->n_states; first[++s] = n)
+    for (uint32_t i = claim->first[s]; i < claim->first[s + 1]; i++) {
+      const struct claim_edge *e = &claim->edge[i];
+      edge[n++] = e->marks != 0 ? *e : narrowed(l->arena, *e, at);
+      if (e->marks == 0)
+        edge[n++] = narrowed(l->arena, *e, (struct claim_cube){.no = at.yes});
+    }
+  claim->edge = edge;
+  claim->first = first;
+  claim->n_atoms = l->ir.atoms.n - claim->first_atom;
+  claim->has_cycles = true;
+  claim->general = NULL;
+  return NULL;
+}

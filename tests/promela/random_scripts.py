@@ -1,0 +1,103 @@
+#!/usr/bin/env python3
+"""`spin -a && cc && ./pan -a` on random models with claims, accept labels and assertions: Spin against the link.
+
+Both must agree on whether there is an error, also with all of Cairn's reductions, and Cairn's trail must replay. The
+real pan runs without partial order reduction. Every process runs forever, since pan's treatment of runs that end has
+faults of its own (see random_claims.py).
+"""
+import argparse
+import os
+import random
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+FORMULAS = ["<> P", "[] P", "P U Q", "[] (P -> <> Q)", "<> [] P", "[] <> P", "P -> <> Q", "P W Q", "(<> P) || ([] Q)",
+            "(<> P) && (<> Q)", "P U (Q U R)", "([] <> P) -> ([] <> Q)", "P"]
+NEVERS = ["do :: P od", "do :: P :: Q -> break od; do :: R od", "do :: P :: Q -> break od; accept: do :: R od",
+          "do :: true od", "do :: P :: Q && R -> break od"]
+
+
+def condition(r, name):
+    return f"({name} {r.choice(['==', '!=', '<'])} {r.randrange(1, 3)})"
+
+
+def statement(r):
+    name = r.choice("xyzl")
+    if r.random() < 0.06:
+        return f"assert({condition(r, name)} || {condition(r, r.choice('zl'))})"
+    return r.choice([f"{name} = {r.randrange(3)}", f"{name} = ({name} + 1) % 3", f"l = {name}"])
+
+
+def process(r, number):
+    lines = [f"active proctype P{number}() {{ byte l;"]
+    for loop in range(r.randrange(1, 3)):
+        label = f"accept{loop}: " if r.random() < 0.35 else ""
+        lines += [f"{statement(r)};", f"do :: {statement(r)}; {label}{statement(r)}; {statement(r)}",
+                  f":: {condition(r, r.choice('xyzl'))} -> break od;"]
+    return "\n".join([*lines, "do :: l = 1; l = 0 od }\n"])
+
+
+def model(r):
+    text = "byte x, y, z;\n" + "".join(process(r, i) for i in range(r.randrange(1, 4)))
+    claim = r.choice([f"ltl p {{ {r.choice(FORMULAS)} }}\n"] * 3 + [f"never {{ {r.choice(NEVERS)} }}\n", ""])
+    atoms = dict(zip("PQR", (condition(r, name) for name in "xyz")))
+    return text + re.sub("[PQR]", lambda m: atoms[m[0]], claim)
+
+
+def shell(command, folder, path):
+    return subprocess.run(["bash", "-c", command], cwd=folder, capture_output=True, text=True, timeout=120,
+                          env=dict(os.environ, PATH=path, XDG_CACHE_HOME=folder))
+
+
+def has_error(done):
+    said = done.stdout + done.stderr
+    assert "errors: " in said, said
+    errors = int(re.search(r"errors: (\d+)", said)[1])
+    assert errors > 0 or not re.search("Search not completed|depth too small", said), said
+    return errors > 0
+
+
+def compare(seed, link):
+    text, real = model(random.Random(seed)), os.environ["PATH"]
+    compiler = "tcc" if shutil.which("tcc") else "cc -O0"
+    with tempfile.TemporaryDirectory() as folder:
+        Path(folder, "m.pml").write_text(text)
+        theirs = shell(f"spin -a m.pml && {compiler} -w -DNOREDUCE -o pan pan.c && ./pan -a -m1000000", folder, real)
+        ours = shell(f"rm -f *.trail; spin -a m.pml && {compiler} -o pan pan.c && ./pan -a", folder, link + ":" + real)
+        found = has_error(ours)
+        replay = shell("spin -t m.pml", folder, link + ":" + real)
+        reduced = found
+        if "ltl p" in text:
+            reduced = shell(f"{link}/cairn check m.pml --claim p+accept --reduce por:always,merge,dead", folder, real).returncode
+        if {has_error(theirs), "trail ends after" in replay.stdout, reduced} != {found}:
+            print(f"FAIL seed {seed}\n{text}Spin: {theirs.stdout[:200]}\nCairn: {ours.stdout[:200]}{replay.stderr}")
+            return "differ"
+    return "with an error" if found else "without"
+
+
+def main():
+    parser = argparse.ArgumentParser()
+    parser.add_argument("--cairn", required=True)
+    parser.add_argument("--count", type=int, default=40)
+    parser.add_argument("--first", type=int, default=1)
+    args = parser.parse_args()
+    if not shutil.which("spin") or not shutil.which("cc"):
+        print("SKIP: spin or cc is not installed")
+        return 77
+    with tempfile.TemporaryDirectory() as link, ThreadPoolExecutor(2) as pool:
+        for name in ("spin", "cairn"):
+            os.symlink(os.path.abspath(args.cairn), Path(link, name))
+        count = Counter(pool.map(lambda seed: compare(seed, link), range(args.first, args.first + args.count)))
+    print(dict(count))
+    print(f"{args.count - count['differ']} passed, {count['differ']} failed")
+    return int(count["differ"] > 0 or not count["with an error"] or not count["without"])
+
+
+if __name__ == "__main__":
+    sys.exit(main())
