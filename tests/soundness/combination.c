@@ -299,3 +299,9 @@ struct search_options combination_options(struct combination *one, const struct 
   }
   return options;
 }
+
+bool combination_may_lose(const struct search_options *options) {
+  const struct search_reduce_options *reduce = &options->reduce;
+  const struct reduction_kind *last = reduce->beside != NULL ? reduce->beside : reduce->kind;
+  return last != NULL && reduction_may_lose(last, reduce->parameter);
+}

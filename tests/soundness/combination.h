@@ -44,4 +44,7 @@ uint32_t combination_part(struct combination *list, uint32_t n, uint32_t most);
 struct search_options combination_options(struct combination *, const struct ts *,
                                           uint32_t n_states, uint64_t seed);
 
+/* True if the search may end at a cycle. */
+bool combination_may_lose(const struct search_options *);
+
 #endif

@@ -91,13 +91,6 @@ static bool rebuilds_tree(const struct search_options *options) {
   return options->forget.kind != NULL && (options->store.kind->has & STORE_REBUILDS);
 }
 
-/* Whether it may end at a cycle. */
-static bool loses(const struct search_options *options) {
-  const struct search_reduce_options *reduce = &options->reduce;
-  const struct reduction_kind *last = reduce->beside != NULL ? reduce->beside : reduce->kind;
-  return last != NULL && reduction_may_lose(last, reduce->parameter);
-}
-
 /* Whether the first error must be a nearest one. The sweep-line goes by progress first. */
 static bool is_shortest(const struct search_options *options) {
   return (options->order.kind->traits & FRONTIER_SHORTEST) && !chooses(options) &&
@@ -200,9 +193,9 @@ static bool judge_whole(struct judge *j, const struct table *t,
     return fail(j, "the sweep-line does not end");
   if (options->forget.kind != NULL && gives_up(result->limit))
     return judge_given_up(j, options, result);
-  bool may_give_up = loses(options) && !options->reduce.forced;
+  bool may_give_up = combination_may_lose(options) && !options->reduce.forced;
   j->counting->cycle_possible += may_give_up;
-  if (result->limit == SEARCH_CYCLE && loses(options) && !t->acyclic) {
+  if (result->limit == SEARCH_CYCLE && combination_may_lose(options) && !t->acyclic) {
     j->counting->cycle += may_give_up;
     return true;
   }

@@ -91,6 +91,8 @@ static const char *judge(const struct search_options *options, const struct toy_
     return r->internal_error;
   if (verified && (toy->errors > 0 || watch.n != toy->states || r->limit != SEARCH_NO_LIMIT))
     return "verified without a reason";
+  if (r->limit == SEARCH_CYCLE && !combination_may_lose(options))
+    return "it gave up at a cycle, which loses nothing here";
   if (found && toy->errors == 0)
     return "an error that is none";
   if (found != (r->verdict == SEARCH_VIOLATED))
@@ -201,14 +203,12 @@ static bool counts_are_fine(const uint64_t limits[SEARCH_LIMITS], bool rebuilt) 
   static const uint32_t usual[SEARCH_LIMITS] = {[SEARCH_NO_LIMIT] = 100,
                                                 [SEARCH_MEMORY] = 21,
                                                 [SEARCH_TREE] = 5,
-                                                [SEARCH_MAX_VISITS] = 2,
-                                                [SEARCH_CYCLE] = 3};
+                                                [SEARCH_MAX_VISITS] = 2};
   /* ComBack with a cache is counted apart: all of these searches may revisit states. */
   static const uint32_t of_rebuilt[SEARCH_LIMITS] = {[SEARCH_NO_LIMIT] = 100,
                                                      [SEARCH_MEMORY] = 25,
                                                      [SEARCH_TREE] = 5,
-                                                     [SEARCH_MAX_VISITS] = 5,
-                                                     [SEARCH_CYCLE] = 10};
+                                                     [SEARCH_MAX_VISITS] = 5};
   const uint32_t *percent = rebuilt ? of_rebuilt : usual;
   uint64_t searches = 0;
   for (uint32_t i = 0; i < SEARCH_LIMITS; i++)
@@ -217,6 +217,8 @@ static bool counts_are_fine(const uint64_t limits[SEARCH_LIMITS], bool rebuilt) 
     puts("ComBack with a cache:");
   bool fine = true;
   for (uint32_t i = 0; i < SEARCH_LIMITS; i++) {
+    if (i == SEARCH_CYCLE)
+      continue;
     if (limits[i] > 0)
       printf("%6" PRIu64 " %s\n", limits[i],
              i == SEARCH_NO_LIMIT ? "ended" : search_limit_text((enum search_limit)i));
@@ -226,6 +228,17 @@ static bool counts_are_fine(const uint64_t limits[SEARCH_LIMITS], bool rebuilt) 
     }
   }
   return fine;
+}
+
+/* Only tnf and sleep:1 may give up at a cycle. Counted among all searches, the share would
+ * measure how many of the ways have these reductions. */
+static bool cycles_are_fine(uint64_t gave_up, uint64_t searches) {
+  printf("%6" PRIu64 " of %" PRIu64 " with tnf or sleep:1 gave up at a cycle\n", gave_up,
+         searches);
+  if (searches < 100 || gave_up * 100 <= searches * 65)
+    return true;
+  puts("FAIL: that is more than 65 %");
+  return false;
 }
 
 int main(int argc, char **argv) {
@@ -254,6 +267,7 @@ int main(int argc, char **argv) {
   signal(SIGABRT, on_abort);
   signal(SIGSEGV, on_abort);
   bool fine = true;
+  uint64_t may_lose = 0;
   for (uint64_t seed = first; fine && seed < first + searches; seed++) {
     uint64_t random = seed;
     struct combination *how = &list[bits_next_random(&random) % n];
@@ -262,6 +276,7 @@ int main(int argc, char **argv) {
     trying.way = how->name;
     bool rebuilt = how->options.forget.kind != NULL && (how->kind->has & STORE_REBUILDS);
     fine = try_way(how, seed, limits[rebuilt]);
+    may_lose += combination_may_lose(&how->options);
     done++;
     if (seconds > 0 && clock_now() - began > seconds)
       break;
@@ -269,5 +284,6 @@ int main(int argc, char **argv) {
   printf("%" PRIu64 " searches in %u ways, %.1f s; at first\n", done, n, clock_now() - began);
   fine = counts_are_fine(limits[0], false) && fine;
   fine = counts_are_fine(limits[1], true) && fine;
+  fine = cycles_are_fine(limits[0][SEARCH_CYCLE] + limits[1][SEARCH_CYCLE], may_lose) && fine;
   return fine ? 0 : 1;
 }
