@@ -5,6 +5,7 @@
  * Two values go together if some combination with both is allowed; if none is, the reasons are
  * those rules that are the only one broken by some combination, or where there is no such rule
  * those that all combinations break. What no pair explains would be counted by itself.
+ * tools/combinations.py condenses the output into docs/reference/combinations.md.
  */
 #include "cli/combinations.h"
 
@@ -205,9 +206,8 @@ static void print_rules(struct table *t, FILE *out) {
 static void print_page(struct table *t, FILE *out) {
   struct seams_value v;
   fputs("# Which methods go together\n\n"
-        "This page is printed by `cairn --combinations`, which tries every combination; the "
-        "tests "
-        "compare the two.\nHow the methods work is in [orders.md](../methods/orders.md), "
+        "This page is printed by `cairn --combinations`, which tries every combination.\n"
+        "How the methods work is in [orders.md](../methods/orders.md), "
         "[stores.md](../methods/stores.md), "
         "[caching.md](../methods/caching.md),\n[sweep-line.md](../methods/sweep-line.md), "
         "[reductions.md](../methods/reductions.md)\nand [cycles.md](../methods/cycles.md). "

@@ -1,4 +1,4 @@
-/* combinations.h - docs/reference/combinations.md, made by trying everything. */
+/* combinations.h - which methods go together, found by trying every combination. */
 #ifndef CAIRN_CLI_COMBINATIONS_H
 #define CAIRN_CLI_COMBINATIONS_H
 

@@ -3,9 +3,9 @@
 
     rules.py CAIRN SOURCE_ROOT
 
-`cairn --combinations` prints docs/reference/combinations.md. Each rule there comes with options that break
-it and with the nearest ones that do not: both are run. The values that it lists are those that
-help, manual and completion know.
+docs/reference/combinations.md is a summary of what `cairn --combinations` prints. Each rule that the command lists
+comes with options that break it and with the nearest ones that do not: both are run. The values that it lists are
+those that help, manual and completion know.
 """
 
 import os
@@ -39,9 +39,12 @@ def main():
         if not holds:
             failed.append(says)
 
-    check(page == (source / "docs/reference/combinations.md").read_text(),
-          "docs/reference/combinations.md is not up to date: cairn --combinations > docs/reference/combinations.md")
+    summary = (source / "docs/reference/combinations.md").read_text()
+    check(summary == run(sys.executable, source / "tools/combinations.py", cairn).stdout,
+          "docs/reference/combinations.md is not up to date: tools/combinations.py CAIRN prints it")
     found = RULE.findall(page)
+    check(summary.count("\n- (") == len(found), "the summary lacks a rule")
+    check(refused_pairs(summary) == page.count(" no ("), "the summary lacks a refused pair")
     table = (source / "src/search/rules.c").read_text()
     rows = re.findall(r'^    \{"([a-z, ]+)", [a-z_]+,', table, re.MULTILINE)
     internal = {name for name in rows if re.search(r'\{"' + name + r'".*?NULL,\s+NULL,\s+(?:true|false)\},', table, re.DOTALL) and
@@ -82,6 +85,11 @@ def main():
         print(says)
     print(f"{len(found)} rules, {len(failed)} failed")
     return 1 if failed or not found else 0
+
+
+def refused_pairs(summary):
+    rows = re.findall(r"^\| `(.+) \| `(.+) \| [\d, ]+ \|$", summary, re.MULTILINE)
+    return sum(len(first.split(", ")) * len(second.split(", ")) for first, second in rows)
 
 
 def run(*words, cwd=None):
