@@ -4,7 +4,7 @@
     explain.py --cairn BUILD/cairn [--page docs/guide/counterexamples.md]
 
 Each model of bench/explain is there twice: as Promela, for Cairn and Spin, and in Murphi's language, for Rumur. Of what
-each tool prints the first ten lines that are not empty are shown, and what is in all of it is counted. A tool that is
+each tool prints the first ten nonempty lines are shown for one model, and a table sums up all five. A tool that is
 not installed is named, and the page is not written.
 """
 
@@ -84,30 +84,25 @@ WHAT = {
     "handshake": (r"invalid end state|deadlock", (r"needs such a message", None, None)),
 }
 
-# Lines of Cairn's output that come after the first ten, and what they are.
-ENDS = {
-    "lock": [(r"^ +where ", "At the end Cairn shows the values with which the assertion fails:")],
-    "philosophers": [(r" needs ", "At the end Cairn shows where each process is, and what it waits for:")],
-    "buffer": [(r"^ +where ", "At the end Cairn shows the index:")],
-    "handshake": [(r" needs |first in to_|which was started later", "At the end Cairn shows where each process is, and what it waits for:")],
-}
+SHOWN = "philosophers"
 
 
-def section(name, title, summary, texts):
-    page = [f"### {title}", "", f"{summary} [{name}.pml](../../bench/explain/{name}.pml), [{name}.m](../../bench/explain/{name}.m)", "", "Cairn:", ""]
-    page += [f"    $ build/cairn check bench/explain/{name}.pml | grep . | head -10"]
+def example(texts):
+    page = ["Cairn:", "", f"    $ build/cairn check bench/explain/{SHOWN}.pml | grep . | head -10"]
     page += ["    " + line for line in first_lines(texts["Cairn"])]
+    page += ["", "At the end it shows where each process is, and what it waits for:", "", "```text"]
+    page += [line for line in texts["Cairn"].splitlines() if re.search(r" needs |^ {20,}\d+, ", line)] + ["```"]
     for tool in ("Spin", "Rumur"):
         page += ["", f"{tool}:", "", "```text"] + [line.replace("\t", "  ") for line in first_lines(texts[tool])] + ["```"]
+    return "\n".join(page) + "\n"
+
+
+def rows(name, title, texts):
     failed, causes = WHAT[name]
-    page += ["", "| | steps | lines | line of the failure | line of the cause |", "|---|---|---|---|---|"]
     for (tool, text), cause in zip(texts.items(), causes):
         found = "-" if cause is None else line_of(text, cause)
-        page.append(f"| {tool} | {steps(tool, text)} | {len(first_lines(text, 10000))} | {line_of(text, failed)} | {found} |")
-    for pattern, text in ENDS.get(name, []):
-        shown = [line for line in texts["Cairn"].splitlines() if re.search(pattern, line)]
-        page += ["", text, "", "```text"] + shown + ["```"]
-    return page + [""]
+        model = title if tool == "Cairn" else ""
+        yield f"| {model} | {tool} | {steps(tool, text)} | {len(first_lines(text, 10000))} | {line_of(text, failed)} | {found} |\n"
 
 
 HEAD = """# Reading counterexamples
@@ -137,14 +132,18 @@ sent, and an arrow when it is received.
 
 ## Five errors in three tools
 
-`bench/explain.py` generates this page. It shows the first ten nonempty lines from Cairn, Spin {spin} and Rumur {rumur}.
-For Spin these are the error from `spin -run -i` and the run from `spin -t -p -g -l`. Rumur checks a Murphi version, which
+`bench/explain.py` generates this page. It compares the reports of Cairn, Spin {spin} and Rumur {rumur}.
+For Spin that is the error from `spin -run -i` and the run from `spin -t -p -g -l`. Rumur checks a Murphi version, which
 has fewer steps because one rule can replace several statements.
 
-The tables give the first line that names the failure, and the first that shows its cause: the offending value, or what
-a process waits for. A dash means that you must work it out from the state. Fewer lines are not always better, since a
-whole state can reveal the unexpected.
+{models}
 
+The table gives the first nonempty line that names the failure, and the first that shows its cause: the offending value,
+or what a process waits for. A dash means that you must work it out from the state. Fewer lines are not always better,
+since a whole state can reveal the unexpected.
+
+| Model | Tool | Steps | Lines | Failure | Cause |
+| --- | --- | ---: | ---: | ---: | ---: |
 """
 
 
@@ -157,12 +156,16 @@ def main():
         if shutil.which(tool) is None:
             sys.exit(f"{tool} is not installed: the page is left as it is")
     versions = {"spin": run(".", "spin", "-V").split()[2], "rumur": re.search(r"[\d.]+\d", run(".", "rumur", "--version")).group()}
-    page = HEAD.format(**versions)
+    models = "\n".join(f"- [{title}](../../bench/explain/{name}.pml). {summary}" for name, title, summary in MODELS)
+    page = HEAD.format(models=models, **versions)
     with tempfile.TemporaryDirectory() as folder:
-        for name, title, summary in MODELS:
+        for name, title, _ in MODELS:
             texts = {"Cairn": cairn(os.path.abspath(options.cairn), name, Path(folder)), "Spin": spin(name, Path(folder)),
                      "Rumur": rumur(name, Path(folder))}
-            page += "\n".join(section(name, title, summary, texts)) + "\n"
+            page += "".join(rows(name, title, texts))
+            if name == SHOWN:
+                shown = example(texts)
+    page += "\nThese are the first ten lines for the philosophers.\n\n" + shown
     Path(options.page).write_text(page.rstrip() + "\n")
     return 0
 
