@@ -387,7 +387,7 @@ const struct rule rules[] = {
      "--threads 2 --ltl []<>x==0 --cycles owcty --store collapse", false},
     {"cycles, states", cycles_without_states,
      "--cycles {cycles} expands stored states again, and --store {store} cannot retrieve them",
-     "use --store {stores that give back}", "--ltl []<>x==0 --cycles owcty --store automaton",
+     "use --store {stores that number}", "--ltl []<>x==0 --cycles owcty --store automaton",
      "--ltl []<>x==0 --cycles owcty --store collapse", false},
     {"cycles, numbers", cycles_without_numbers,
      "--cycles {cycles} needs a store that numbers its states, and --store {store} does not",

@@ -64,10 +64,6 @@ static const char *with_bits(uint32_t i) {
   return store_if(i, rules_keeps_bits);
 }
 
-static const char *giving_back(uint32_t i) {
-  return store_if(i, rules_gives_back);
-}
-
 static const char *numbering(uint32_t i) {
   return store_if(i, rules_numbers);
 }
@@ -155,7 +151,6 @@ static const struct {
              {"orders with a path", with_path},
              {"orders that number", numbered_orders},
              {"stores with bits", with_bits},
-             {"stores that give back", giving_back},
              {"stores that number", numbering},
              {"stores that split", splitting},
              {"orders with levels", with_levels},
