@@ -25,7 +25,7 @@ threads = dependency('threads')
 dl = cc.find_library('dl', required: false)
 math = cc.find_library('m', required: false)
 xml = dependency('libxml-2.0', required: false)
-external = [tcc, xxhash, threads, dl, math, xml.partial_dependency(compile_args: true, includes: true)]
+external = [tcc, xxhash, threads, dl, math]
 
 include = include_directories('src', 'include')
 # Meson's own. The first python3 of PATH may be a script that looks for one, for half a second each time.
