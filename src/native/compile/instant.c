@@ -32,6 +32,14 @@ static pthread_mutex_t instant_mutex = PTHREAD_MUTEX_INITIALIZER;
 /* Generated texts from this length on take long enough to be worth a thread (apart.h). */
 #define INSTANT_LONG_TEXT ((size_t)4 << 20)
 
+/* The generated code is known to be free of warnings only under libtcc 0.9.27. A warning that a
+ * later version adds must not make a correct model fail. */
+#ifdef TCC_RELOCATE_AUTO
+#define INSTANT_WARNINGS "-Wall"
+#else
+#define INSTANT_WARNINGS "-w"
+#endif
+
 /* One compilation. Only link_job() follows the pointers to the caller's data. */
 struct job {
   struct unit unit;
@@ -77,7 +85,7 @@ static bool can_have(size_t bytes) {
 static bool compile(TCCState *tcc, struct job *job) {
   const struct unit *unit = &job->unit;
   tcc_set_error_func(tcc, job, note_message);
-  tcc_set_options(tcc, unit->is_users ? "-w" : "-nostdlib -nostdinc -Wall");
+  tcc_set_options(tcc, unit->is_users ? "-w" : "-nostdlib -nostdinc " INSTANT_WARNINGS);
   tcc_set_output_type(tcc, TCC_OUTPUT_MEMORY);
   for (uint32_t i = 0; i < 2 && unit->folder[i] != NULL; i++)
     tcc_add_include_path(tcc, unit->folder[i]);
