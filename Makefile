@@ -43,7 +43,7 @@ FUZZ_SECONDS ?= 30
 STRICT = $(if $(CI),--werror)
 SANITIZED_TESTS = tools/check.py build-sanitize --no-suite structure --no-suite lint --no-suite counts --timeout-multiplier 5
 
-.PHONY: all try walk check check-all lint lint-base estimates checkpoint ranks counts promela spin nets soundness models mutants budget truth bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-promela bench-plan bench-threads bench-cycles sanitize race fuzz install uninstall deb clean setup setup-build
+.PHONY: all public-models try walk check check-all lint lint-base estimates checkpoint ranks counts promela spin nets soundness models mutants budget truth bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-promela bench-plan bench-threads bench-cycles sanitize race fuzz install uninstall deb clean setup setup-build
 
 all: build/build.ninja
 	@ninja -C build
@@ -88,13 +88,19 @@ lint-base: lint
 	@test -z "$$(git status --porcelain)" || { echo "Commit your changes first." >&2; exit 1; }
 	@git rev-parse HEAD >.ci/tidy-base
 
+# The tests skip what needs the public models. A target that is asked for by name fails instead: at once, or after its
+# random part if it has one that needs none.
+PUBLIC_MODELS = bench/public.py models reference
+public-models:
+	@$(PUBLIC_MODELS)
+
 checkpoint: all
 	@tests/checkpoint/run.py --cairn build/cairn --kills 10 -v
 
-ranks: all
+ranks: public-models all
 	@tests/cli/ranks_long.py --cairn build/cairn --source .
 
-counts: all
+counts: public-models all
 	@tests/counts/run.py --cairn build/cairn --most 2000000 --compilers tcc,cc
 	@for store in tree collapse automaton; do tests/counts/run.py --cairn build/cairn --most 2000000 --store $$store || exit 1; done
 	@tests/counts/orders.py --cairn build/cairn --most 50000 --lean 200000
@@ -102,7 +108,7 @@ counts: all
 spin: all
 	@tests/promela/scripts.py --cairn build/cairn --all
 
-promela: all
+promela: public-models all
 	@tests/promela/counts.py --cairn build/cairn --compilers tcc,cc
 	@tests/promela/counts.py --cairn build/cairn --most 500000 --stores tree,collapse,automaton
 	@tests/promela/cases.py --cairn build/cairn
@@ -113,7 +119,7 @@ promela: all
 	@tests/promela/random_verdicts.py --cairn build/cairn --count 5000 --plan
 	@tests/promela/plan.py --cairn build/cairn
 
-nets: all
+nets: public-models all
 	@tests/pnml/counts.py --cairn build/cairn --most 2000000 --stores full,tree,comback,comback:numbers+cache=100+shorten
 	@tests/pnml/formulas.py --cairn build/cairn --most 2000000
 	@tests/pnml/random_nets.py --cairn build/cairn --count 2000
@@ -139,6 +145,7 @@ soundness: all
 	@for kind in mixed sync promela; do tests/backward/random_models.py --kind $$kind --count 1000 || exit 1; done
 	@for kind in mixed promela; do tests/backward/random_models.py --lists --kind $$kind --count 1000 || exit 1; done
 	@tests/soundness/independence.py --cairn build/cairn --most 10000
+	@$(PUBLIC_MODELS)
 
 walk:
 	@scripts/setup walk
@@ -164,6 +171,7 @@ estimates: all
 truth: all
 	@build/tests/truth/truth -t -r 20 -m 30 -n 30000 -s .
 	@tests/truth/options.py --cairn build/cairn -n 5000
+	@$(PUBLIC_MODELS)
 
 bench: all
 	@bench/run.py --cairn build/cairn
@@ -193,7 +201,7 @@ bench-cycles: all
 # What it measured before is not measured again: RESULTS is kept.
 RESULTS ?= build/chapter.jsonl
 bench-stores: all
-	@bench/public.py
+	@bench/public.py models/promela/spin-book/leader-n7.pml
 	@build/cairn bench bench/suites/chapter.tsv --results $(RESULTS) --table md \
 	  --chart build/chapter.svg
 

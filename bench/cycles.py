@@ -32,9 +32,8 @@ import sys
 import tempfile
 
 import public
-from run import ROOT, SHARED, machine
+from run import ROOT, machine
 
-MODELS = os.path.join(SHARED, "models", "promela")
 ENGINES = {"ndfs": "dfs", "scc": "dfs", "owcty": "bfs"}
 MOST = {"ndfs": 2.2, "scc": 1.6, "owcty": 3.0}
 
@@ -108,9 +107,9 @@ def number(pattern, text):
 def write_model(args, folder, file, formula):
     """The model, or a copy with a never claim for its formula."""
     if formula in (None, "np"):
-        return os.path.join(MODELS, file)
+        return public.promela(file)
     path = os.path.join(folder, "m.pml")
-    with open(os.path.join(MODELS, file), encoding="utf-8", errors="surrogateescape") as f:
+    with open(public.promela(file), encoding="utf-8", errors="surrogateescape") as f:
         text = f.read()
     text += "\n" + run(args, [args.cairn, "automaton", "!(%s)" % formula, "--format", "never"])[0]
     with open(path, "w", encoding="utf-8", errors="surrogateescape") as f:
@@ -201,7 +200,7 @@ def lasso(args, name):
     flags = ["-DNP"] if formula == "np" else []
     row = {"model": name, "load": os.getloadavg()[0]}
     with tempfile.TemporaryDirectory() as folder:
-        path, model = write_model(args, folder, file, formula), os.path.join(MODELS, file)
+        path, model = write_model(args, folder, file, formula), public.promela(file)
         row["found"] = ask_cairn(args, model, ["-f", "-w", "ndfs,scc,start", *words])
         row["cairn"] = ask_cairn(args, model, ["-w", "ndfs,scc", *words])
         row["cairn"].update(ask_cairn(args, model, ["-m", "-w", "owcty", *words], 1))  # it visits all states first, which takes long

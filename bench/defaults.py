@@ -103,6 +103,9 @@ def main():
     if not Path(args.models).is_dir():
         raise SystemExit(f"error: there are no models in {args.models}: see docs/benchmarks/README.md")
     pairs = [(name, int(states)) for name, states in (word.split("=") for word in args.model)]
+    for name, _ in pairs:
+        if not Path(args.models, name + ".dve").exists():
+            raise SystemExit(f"error: there is no {name}.dve in {args.models}: see docs/benchmarks/README.md")
     if args.advice:
         with tempfile.TemporaryDirectory() as folder:
             advise(args, pairs, folder)

@@ -82,7 +82,7 @@ def spin_status(output: str) -> int | None:
 
 def measure(args: argparse.Namespace, case: Case) -> tuple[float, float, float]:
     """The seconds of the plan, of Spin and of the best manual choice."""
-    model = (public.SHARED / "models/promela" / case.file).resolve()
+    model = Path(public.promela(case.file)).resolve()
     check = [str(Path(args.cairn).resolve()), "check", "--threads", "1", *case.asked[0]]
     plan, status, output = timed(check, model, args.seconds)
     if status not in (0, 1):

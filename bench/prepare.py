@@ -160,6 +160,7 @@ def all_models(paths, own, scratch):
     if own:
         return
     public.require()
+    public.require(os.path.join("reference", "promela-defines.tsv"))
     for language in ("dve", "promela"):
         yield from models_under(os.path.join(SHARED, "models", language),
                                 stored_defines() if language == "promela" else {})

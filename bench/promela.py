@@ -34,7 +34,6 @@ import time
 import public
 from run import ROOT, SHARED, machine
 
-MODELS = os.path.join(SHARED, "models", "promela")
 FLAGS = ["-DSAFETY", "-DNOREDUCE", "-DNOFAIR"]
 # File, pan's -m (a little more than the depth reached, as pan clears all of it first) and -w (2^w
 # slots, more than there are states), further flags.
@@ -131,7 +130,7 @@ def search_cairn(args, path, order, env):
 
 def model_file(name, file, folder):
     """The file to check: the stored one, or for petersonN a copy with its N set to 3."""
-    path = os.path.join(MODELS, file)
+    path = public.promela(file)
     if name != "petersonN":
         return path
     with open(path, encoding="utf-8") as f:
@@ -175,7 +174,7 @@ def small_models(count):
 
 def verdict(args, row):
     """Seconds of clock and processor from the text to the verdict, on both sides."""
-    path, defines = os.path.join(MODELS, row["file"]), row["defines"].split()
+    path, defines = public.promela(row["file"]), row["defines"].split()
     cairn, spin, broken = [], [], []
     for _ in range(args.repeat):
         with tempfile.TemporaryDirectory() as folder:
@@ -246,10 +245,10 @@ def table_verdict(rows):
 
 def measure(args, results):
     """Fills results, writing them after every model."""
-    for part, rows in (("search", args.models), ("verdict", small_models(20))):
+    for part in ("search", "verdict"):
         if part not in args.part:
             continue
-        for item in rows:
+        for item in args.models if part == "search" else small_models(20):
             name = item if part == "search" else item["file"]
             if any(r["model"] == name for r in results[part]):
                 continue
@@ -293,6 +292,12 @@ def main():
     args.cairn, args.models = os.path.abspath(args.cairn), args.models or list(SUITE)
     public.require()
     public.require_spin()
+    table = os.path.join("reference", "promela-unreduced.tsv")
+    if "verdict" in args.part and "search" in args.part and not os.path.exists(os.path.join(SHARED, table)):
+        print("note: the part 'verdict' is left out, because there is no %s" % os.path.join(SHARED, table), file=sys.stderr)
+        args.part = "search"
+    if "verdict" in args.part:
+        public.require(table)
     results = {"machine": machine(), "date": str(datetime.date.today()), "search": [], "verdict": []}
     if args.json and os.path.exists(args.json):
         with open(args.json, encoding="utf-8") as f:

@@ -1,5 +1,10 @@
 #!/usr/bin/env python3
-"""Where the public models are. As a command it fails, with instructions, if they are not there."""
+"""Where the public models are.
+
+    bench/public.py [PART...]
+
+As a command it fails, with instructions, if one of these files or folders (default: models) is not there.
+"""
 import os
 import shutil
 import sys
@@ -10,9 +15,18 @@ SHARED = Path(os.environ.get("CAIRN_SHARED", Path(__file__).resolve().parents[2]
 
 def require(part: str = "models") -> None:
     """Ends the program unless this file or folder is among the public data."""
-    if not (SHARED / part).exists():
-        sys.exit(f"error: this benchmark needs {SHARED / part}: get the public models and set CAIRN_SHARED to their "
-                 "folder, as docs/benchmarks/README.md describes")
+    path = SHARED / part
+    if path.exists():
+        return
+    tables = "; the tables in reference/ are not published" if "reference" in Path(part).parts[:1] else ""
+    sys.exit(f"error: this needs {path}: get the public models and set CAIRN_SHARED to their folder, as "
+             f"docs/benchmarks/README.md describes{tables}")
+
+
+def promela(file: str) -> str:
+    """The path of a Promela model, which must exist."""
+    require(f"models/promela/{file}")
+    return str(SHARED / "models/promela" / file)
 
 
 def require_spin() -> None:
@@ -21,4 +35,5 @@ def require_spin() -> None:
 
 
 if __name__ == "__main__":
-    require()
+    for needed in sys.argv[1:] or ["models"]:
+        require(needed)

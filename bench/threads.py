@@ -99,7 +99,7 @@ def speed(bench: Bench) -> Iterator[Row]:
         for name in LARGE:
             yield compare(name, method, *bench.best(dve(name), method.split(), threads(1), threads(2)))
     for name in REDUCED:
-        model = public.SHARED / f"models/promela/beem/{name}.pm"
+        model = Path(public.promela(f"beem/{name}.pm"))
         options = ["--reduce", "auto", "--no-deadlock"]
         yield compare(f"{name}.pm", "--reduce auto", *bench.best(model, options, threads(1), threads(2)))
 
@@ -133,7 +133,7 @@ def pan_seconds(model: Path, defines: list[str], arguments: list[str], expected:
 def spin(bench: Bench) -> Iterator[Row]:
     public.require_spin()
     for name in PROMELA:
-        model = public.SHARED / f"models/promela/beem/{name}.pm"
+        model = Path(public.promela(f"beem/{name}.pm"))
         [ours] = bench.best(model, ["--no-deadlock"], threads(2))
         theirs = {f"{mode}_s": pan_seconds(model, *how, states(ours)) for mode, how in SPIN_MODES.items()}
         yield {"model": name, "method": "2 cores", "states": states(ours), "cairn_s": seconds(ours), **theirs,
