@@ -5,8 +5,9 @@
 
 make try, the commands of README.md, make install to a prefix, running from there (own philosophers that get stuck, a wrong
 lock, a trail read from JSON, its page in a browser, completion in three shells, terminals of three widths), to another prefix
-below DESTDIR, make uninstall, make deb. It builds the program anew, so it takes a minute, and is not among the tests of a
-build folder: `make walk`.
+below DESTDIR, make uninstall, make deb. The prefix and the package are both used as installed.py describes, while the clone
+is out of reach. Benchmarks run on generated models, or say where to get the public ones. It builds the program anew, so it
+takes some minutes, and is not among the tests of a build folder: `make walk`.
 """
 
 import argparse
@@ -17,6 +18,8 @@ import sys
 import tempfile
 from pathlib import Path
 
+import installed
+
 # pkg-config as if libcmocka-dev were not installed.
 HIDES = '#!/bin/sh\ncase " $* " in *" cmocka "*) exit 1 ;; esac\nexec "{}" "$@"\n'
 
@@ -24,7 +27,8 @@ HIDES = '#!/bin/sh\ncase " $* " in *" cmocka "*) exit 1 ;; esac\nexec "{}" "$@"\
 class Walk:
     def __init__(self, source, folder):
         self.clone, self.folder, self.passed, self.failed = folder / "cairn", folder, 0, 0
-        subprocess.run(["git", "clone", "-q", str(source), str(self.clone)], check=True)
+        subprocess.run(["git", "clone", "-q", source.resolve().as_uri(), str(self.clone)], check=True)
+        folder.chmod(0o755)
         (folder / "bin").mkdir()
         hides = folder / "bin" / "pkg-config"
         hides.write_text(HIDES.format(shutil.which("pkg-config")))
@@ -49,12 +53,31 @@ def files_in(folder):
     return sorted(str(path.relative_to(folder)) for path in folder.rglob("*") if path.is_file() or path.is_symlink())
 
 
+def use_without_clone(w: Walk, name: str, prefix: Path) -> None:
+    away = w.clone.rename(w.folder / "away")
+    installed.use_installation(name, prefix, w.folder / f"home-{name}", w.expect)
+    away.rename(w.clone)
+
+
+def use_checkout(w: Walk) -> None:
+    """After make try: every language without a compiler, and the targets that want public models."""
+    installed.check_languages(installed.User("checkout", w.clone / "build" / "cairn", w.clone / "models", w.folder / "home", w.expect))
+    status, shown = w.run("make", "bench")
+    w.expect("make bench", status == 0 and "generated ones are used" in shown and "**median**" in shown, shown)
+    for target in ("counts", "promela", "nets", "ranks", "estimates", "bench-stores", "bench-caching", "bench-sweep",
+                   "bench-cycles", "bench-promela", "bench-plan", "bench-threads"):
+        status, shown = w.run("make", target)
+        w.expect(f"make {target} says where the models are", status != 0 and "docs/benchmarks/README.md" in shown and "Traceback" not in shown, shown)
+
+
 def walk(w):
     status, shown = w.run("make", "install", f"PREFIX={w.folder / 'first'}")
     w.expect("make install before anything was built", status == 0, shown)
     w.expect("nothing else is built", not list((w.clone / "build" / "tests").rglob("*.o")))
     status, shown = w.run("make", "try")
     w.expect("make try", status == 0 and "verified: no error in 20 states (exact)" in shown and "violated: assertion" in shown, shown)
+    use_checkout(w)
+    use_without_clone(w, "prefix", w.folder / "first")
     (w.folder / "work").mkdir()
     status, shown = w.run(str(w.folder / "first" / "bin" / "cairn"), "check", "--quiet", str(w.clone / "models" / "peterson.dve"), where=w.folder / "work")
     w.expect("the installed program runs", status == 0 and shown.startswith("verified"), shown)
@@ -87,22 +110,18 @@ def walk(w):
 
 
 def use_package(w, package):
-    """Unpacked outside the clone, with no compiler on the PATH, and without privileges."""
+    """Unpacked outside the clone."""
     status, shown = w.run("dpkg-deb", "--field", str(package), "Depends")
     w.expect("dependencies have versions", status == 0 and "libc6 (>= " in shown and "tcc (>= " in shown, shown)
+    status, shown = w.run("dpkg-deb", "--field", str(package), "Recommends")
+    optional = ["gcc", "libxml2"] + ["openmpi-bin"] * (w.clone / "build" / "cairn-mpi.so").exists()
+    w.expect("what is optional is recommended", status == 0 and all(name in shown for name in optional), shown)
     root = w.folder / "package"
     w.run("dpkg-deb", "--extract", str(package), str(root))
     doc = root / "usr" / "share" / "doc" / "cairn"
     w.expect("the package has the manual", (doc / "docs" / "guide" / "tutorial.md").is_file())
     w.expect("and the notice of libtcc", "Lesser General Public License" in (doc / "copyright").read_text())
-    w.folder.chmod(0o755)
-    (root / "home").mkdir()
-    (root / "home").chmod(0o777)
-    for model, expected in (("mutex.pml", 0), ("peterson.dve", 0), ("philosophers.pnml", 0), ("frogs.c", 1)):
-        done = subprocess.run([root / "usr" / "bin" / "cairn", "check", doc / "models" / model], cwd=root / "home",
-                              env={"PATH": str(root / "home"), "HOME": str(root / "home")}, user=65534 if os.geteuid() == 0 else None,
-                              text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=600)
-        w.expect(f"the package checks {model}", done.returncode == expected, done.stdout)
+    use_without_clone(w, "package", root / "usr")
 
 
 def main():
