@@ -103,8 +103,9 @@ static void *cairn_realloc(void *memory, size_t size) {
 }
 
 /* The library's random number generators, with their state in static memory, where it is
- * restored and watched like any other. The sequences are the library's. */
+ * restored and watched like any other. With glibc the sequences are the library's. */
 #ifdef CAIRN_RESTORES_RANDOM
+#ifdef __GLIBC__
 static struct {
   struct random_data data;
   int table[32];
@@ -122,14 +123,6 @@ static long cairn_random(void) {
     cairn_srandom(1);
   random_r(&cairn_generator.data, &value);
   return value;
-}
-
-static int cairn_rand(void) {
-  return (int)cairn_random();
-}
-
-static void cairn_srand(unsigned seed) {
-  cairn_srandom(seed);
 }
 
 static void cairn_srand48(long seed) {
@@ -152,6 +145,48 @@ static long cairn_mrand48(void) {
   long value;
   mrand48_r(&cairn_generator.data48, &value);
   return value;
+}
+#else
+/* POSIX lets the caller hold the state only for the 48-bit generator, so random() uses one too. */
+static unsigned short cairn_state48[3], cairn_state[3] = {0x330E, 1, 0};
+
+static void cairn_seed(unsigned short *state, unsigned long seed) {
+  state[0] = 0x330E;
+  state[1] = (unsigned short)seed;
+  state[2] = (unsigned short)(seed >> 16);
+}
+
+static void cairn_srandom(unsigned seed) {
+  cairn_seed(cairn_state, seed);
+}
+
+static long cairn_random(void) {
+  return nrand48(cairn_state);
+}
+
+static void cairn_srand48(long seed) {
+  cairn_seed(cairn_state48, (unsigned long)seed);
+}
+
+static double cairn_drand48(void) {
+  return erand48(cairn_state48);
+}
+
+static long cairn_lrand48(void) {
+  return nrand48(cairn_state48);
+}
+
+static long cairn_mrand48(void) {
+  return jrand48(cairn_state48);
+}
+#endif
+
+static int cairn_rand(void) {
+  return (int)cairn_random();
+}
+
+static void cairn_srand(unsigned seed) {
+  cairn_srandom(seed);
 }
 
 #define rand cairn_rand
