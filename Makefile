@@ -16,7 +16,7 @@
 #   make ltl        a hundred thousand formulas against their meaning, and the table of sizes beside Spin's
 #   make budget     is the memory budget kept: every store and order, on models far too large
 #   make models     the small models in every way to search (minutes)
-#   make checkpoint 320 searches in 32 ways are killed and go on, and must end as if nothing had been (minutes)
+#   make checkpoint searches with every method are killed and resumed, and must end with the same results (minutes)
 #   make ranks      --mpi: counts of 60 reference models on 2, 3 and 4 ranks; 20 runs lose a rank and resume
 #   make mutants    do the tests notice small wrong changes of the program? (hours)
 #   make estimates  what stores are estimated to take, beside what they do

@@ -144,7 +144,7 @@ static bool run(struct work *w) {
 }
 
 int command_automaton(const struct options *o) {
-  struct work w = {.o = o};
+  struct work w = {.o = o, .automaton.asserts = o->is_for_spin};
   const bool fine = loaded_start(&w.loaded, o) && run(&w);
   loaded_close(&w.loaded);
   return fine ? 0 : w.loaded.status;

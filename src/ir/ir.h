@@ -226,7 +226,7 @@ struct ir_trace {
   struct span span;
   const char *message;    /* of its violation */
   struct ir_variable *at; /* a global: where it is */
-  bool negated;
+  bool negated, has_accept_label, has_progress_label;
   uint32_t over; /* its end: no edge leads on */
   uint32_t n_edges;
   const struct ir_trace_edge *edge; /* by `from` */

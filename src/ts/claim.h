@@ -70,9 +70,8 @@ struct claim {
   const struct ts_fault *fault;
 };
 
-/* After the name of a Promela formula: its claim also accepts at the processes' accept labels.
- */
-#define CLAIM_WITH_LABELS "+accept"
+/* After the name of a Promela formula: its claim as Spin's verifier runs it. */
+#define CLAIM_AS_SPIN "+spin"
 
 /* Whether it is about labels, and not a claim with a name. */
 static inline bool claim_is_label(const struct claim *claim) {
@@ -84,15 +83,20 @@ static inline bool claim_is_called(const struct claim *claim, const char *name) 
          (claim->alias != NULL && strcmp(claim->alias, name) == 0);
 }
 
+/* True of a self-loop that reads every letter. */
+static inline bool claim_edge_waits(const struct claim_edge *e) {
+  for (uint32_t k = 0; e->to == e->from && k < e->n_cubes; k++)
+    if (e->cube[k].yes == 0 && e->cube[k].no == 0)
+      return true;
+  return false;
+}
+
 /* True if the claim can wait in its initial state whatever the system does. Its product then
  * contains every reachable state of the system. */
 static inline bool claim_follows_all(const struct claim *claim) {
-  for (uint32_t i = claim->first[claim->initial]; i < claim->first[claim->initial + 1]; i++) {
-    const struct claim_edge *e = &claim->edge[i];
-    for (uint32_t k = 0; e->to == claim->initial && k < e->n_cubes; k++)
-      if (e->cube[k].yes == 0 && e->cube[k].no == 0)
-        return true;
-  }
+  for (uint32_t i = claim->first[claim->initial]; i < claim->first[claim->initial + 1]; i++)
+    if (claim_edge_waits(&claim->edge[i]))
+      return true;
   return false;
 }
 

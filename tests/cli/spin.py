@@ -49,6 +49,88 @@ def check_formula_that_always_holds_hides_no_error(t):
     assert "errors: 0" in verify(t, "byte x; init { x == 1 }\n" + holds, "-safety")
 
 
+def check_constants_in_formulas_are_propositions(t):
+    model = "#define N 1\nbyte x; init { x = 1; x = 2; assert(0) }\nltl p { %s }\n"
+    assert "errors: 1" in verify(t, model % "<> (x == 1) && [] (N == 1)")
+    assert "errors: 0" in verify(t, model % "<> (N == 1)")
+
+
+def check_finite_violations_need_no_cycle_search(t):
+    for formula in ["[] (x < 2) && <> (x == 1)", "(x == 0) U (x == 2)"]:
+        for flag in ["-safety", "-bfs", "-a"]:
+            said = verify(t, "byte x; init { x = 1; x = 2 }\nltl p { %s }\n" % formula, flag)
+            assert "pan:1: assertion violated" in said, said
+            assert "trail ends" in t.run("spin", "-t", "m.pml").stdout
+
+
+def both_ways(t, formula, text):
+    """What a formula of -f finds, printed as a claim and given with the model."""
+    claim = t.run("spin", "-f", formula)
+    assert "one proposition" not in claim.stderr
+    printed = verify(t, text + claim.stdout)
+    given = t.run("spin", "-f", formula, "-run", t.file("m.pml", text)).stdout
+    assert ("errors: 0" in printed) == ("errors: 0" in given), printed + given
+    return printed + claim.stderr
+
+
+def check_formula_is_read_as_by_spin(t):
+    assert "pan:1: assertion violated" in both_ways(t, "!([]p)", "#define p x==1\nbyte x = 2; init { x = 3 }\n")
+    assert "errors: 0" in both_ways(t, "<> !p", "#define p x<2\nbyte x; init { x = 1 }\n")
+    assert "errors: 0" in both_ways(t, "p && q", "#define p x==0 || x==1\n#define q x==1\nbyte x; init { skip }\n")
+    assert "errors: 0" in both_ways(t, "<> (!p && true)", "#define p x==2\nbyte x; init { x = 1 }\n")  # !x==2
+    assert "errors: 1" in both_ways(t, "<> {x==1}", "byte x; init { x = 1 }\n")
+    flags = "bool p = 1, q, r; init { skip }\n"
+    for formula, errors, warns in [("!([](q -> q && r))", 1, True), ("p || q && r", 0, True), ("(p || q && r)", 1, False),
+                                   ("q && r || p", 1, False)]:
+        said = both_ways(t, formula, flags)
+        assert f"errors: {errors}" in said and ("left to right" in said) == warns, said
+    for formula in ["", "(((p", "p) && q || r && s", "{p", "p ||" * 9000 + "q && r", "(<>" * 9000 + "p", "p" * 70000]:
+        t.run("spin", "-f", formula, status=1)
+
+
+def check_labels_of_a_trace(t):
+    model = "chan c = [1] of { bit }; init { do :: c!1; c?_ od }\ntrace { %s: do :: c!1; c?1 od }\n"
+    assert "pan:1: acceptance cycle" in verify(t, model % "accept", "-a")
+    assert "START OF CYCLE" in t.run("spin", "-t", "m.pml").stdout
+    assert "labels 'accept'" in t.run("check", "m.pml").stdout
+    t.run("check", "m.pml", "--property", "acceptance", "--reduce", "por:always,merge,dead", status=1)
+    assert "pan:1: acceptance cycle" in verify(t, model % "accept" + "never { false }\n", "-noclaim", "-a")
+    assert "errors: 0" in verify(t, model % "progress", "-l")
+    assert "pan:1: non-progress cycle" in verify(t, model % "other", "-l")
+
+
+def check_unchecked_trace_is_always_reported(t):
+    model = "chan c = [1] of { bit }; chan d; init { d = c; progress: do :: c!1; c?_ od }\ntrace { do :: d!0; d?0 od }\n"
+    for flags in [[], ["-noclaim"], ["-l"]]:
+        said = verify(t, model, *flags)
+        assert "cannot check trace" in said and CUT in said, said
+
+
+def check_np_implies_l(t):
+    for flags in [[], ["-f"]]:
+        assert "pan:1: non-progress cycle" in verify(t, FLIPS, "-DNP", *flags)
+    assert "errors: 0" in verify(t, FLIPS, "-DNP", "-a")
+
+
+def check_cycles_are_searched_after_other_errors(t):
+    said = verify(t, "byte x; init { assert(x == 1); accept: do :: x = 1 - x od }\n", "-a", "-e")
+    assert "errors: 2" in said and "START OF CYCLE" in t.run("spin", "-t2", "m.pml").stdout, said
+    assert "pan:1: accept stutter" in verify(t, "byte x; init { accept: x == 1 }\n", "-a")
+
+
+def check_words_after_the_model_are_ignored(t):
+    done = t.run("spin", "-run", t.file("m.pml", FAILS), "-c0")
+    assert "errors: 1" in done.stdout and "'-c0' after the model is ignored" in done.stderr
+    if shutil.which("cc"):
+        t.run("spin", "-a", "m.pml", "-p")
+        assert "errors: 1" in pan(t)
+
+
+def check_rendezvous_is_sent(t):
+    verify(t, "chan c = [0] of { byte }; active proctype P() { c!1 } init { c?_; assert(0) }\n", "-c0", "-i")
+    assert "Sent 1\t-> queue 1 (c)" in t.run("spin", "-t", "-s", "m.pml").stdout
+
+
 def check_cycle_search_leaves_out_end_states(t):
     stuck = "byte x; init { x == 1; %s }\n"
     for text in [stuck % "accept: skip", stuck % "skip" + "ltl p { [] (x < 5) }\n"]:

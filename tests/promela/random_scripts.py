@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""`spin -a && cc && ./pan -a` on random models with claims, accept labels and assertions: Spin against the link.
+"""`spin -a && cc && ./pan`, with and without -a, on random models with claims, accept labels and assertions: Spin against the link.
 
 Both must agree on whether there is an error, also with all of Cairn's reductions, and Cairn's trail must replay. The
 real pan runs without partial order reduction. Every process runs forever, since pan's treatment of runs that end has
@@ -18,7 +18,11 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 FORMULAS = ["<> P", "[] P", "P U Q", "[] (P -> <> Q)", "<> [] P", "[] <> P", "P -> <> Q", "P W Q", "(<> P) || ([] Q)",
-            "(<> P) && (<> Q)", "P U (Q U R)", "([] <> P) -> ([] <> Q)", "P"]
+            "(<> P) && (<> Q)", "P U (Q U R)", "([] <> P) -> ([] <> Q)", "P", "([] P) && (<> Q)",
+            "[] (P -> (P U Q))", "P V (Q U R)"]
+# For spin -f, which has its own precedence.
+BARE = ["!([] (P -> Q && R))", "P || Q && <> R", "!(P U Q U R)", "!([] P || <> Q && [] R)", "<> (P && !Q)",
+        "!([] (P -> <> Q))", "!(P <-> [] Q || R)"]
 NEVERS = ["do :: P od", "do :: P :: Q -> break od; do :: R od", "do :: P :: Q -> break od; accept: do :: R od",
           "do :: true od", "do :: P :: Q && R -> break od"]
 
@@ -44,10 +48,14 @@ def process(r, number):
 
 
 def model(r):
+    """The text, and a command that adds a claim to it."""
     text = "byte x, y, z;\n" + "".join(process(r, i) for i in range(r.randrange(1, 4)))
+    atoms = dict(zip("PQR", (condition(r, name if r.random() < 0.9 else "1") for name in "xyz")))
+    if r.random() < 0.25:
+        text += "".join(f"#define {name.lower()} {atom[1:-1]}\n" for name, atom in atoms.items())
+        return text, f"spin -f '{re.sub('[PQR]', lambda m: m[0].lower(), r.choice(BARE))}' >> m.pml"
     claim = r.choice([f"ltl p {{ {r.choice(FORMULAS)} }}\n"] * 3 + [f"never {{ {r.choice(NEVERS)} }}\n", ""])
-    atoms = dict(zip("PQR", (condition(r, name) for name in "xyz")))
-    return text + re.sub("[PQR]", lambda m: atoms[m[0]], claim)
+    return text + re.sub("[PQR]", lambda m: atoms[m[0]], claim), "true"
 
 
 def shell(command, folder, path):
@@ -63,22 +71,29 @@ def has_error(done):
     return errors > 0
 
 
-def compare(seed, link):
-    text, real = model(random.Random(seed)), os.environ["PATH"]
-    compiler = "tcc" if shutil.which("tcc") else "cc -O0"
+def verdicts(text, claim, path, is_cairn):
+    """Whether pan and pan -a find an error. Cairn's trails are replayed."""
+    compiler, found = "tcc -w" if shutil.which("tcc") else "cc -O0 -w", []
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "m.pml").write_text(text)
-        theirs = shell(f"spin -a m.pml && {compiler} -w -DNOREDUCE -o pan pan.c && ./pan -a -m1000000", folder, real)
-        ours = shell(f"rm -f *.trail; spin -a m.pml && {compiler} -o pan pan.c && ./pan -a", folder, link + ":" + real)
-        found = has_error(ours)
-        replay = shell("spin -t m.pml", folder, link + ":" + real)
-        reduced = found
-        if "ltl p" in text:
-            reduced = shell(f"{link}/cairn check m.pml --claim p+accept --reduce por:always,merge,dead", folder, real).returncode
-        if {has_error(theirs), "trail ends after" in replay.stdout, reduced} != {found}:
-            print(f"FAIL seed {seed}\n{text}Spin: {theirs.stdout[:200]}\nCairn: {ours.stdout[:200]}{replay.stderr}")
-            return "differ"
-    return "with an error" if found else "without"
+        shell(f"{claim} && spin -a m.pml && {compiler} {'' if is_cairn else '-DNOREDUCE'} -o pan pan.c", folder, path)
+        for flag in ["", "-a"]:
+            found.append(has_error(shell(f"rm -f *.trail; ./pan {flag} -m1000000", folder, path)))
+            assert not is_cairn or found[-1] == ("trail ends after" in shell("spin -t m.pml", folder, path).stdout), text
+        if is_cairn and "ltl p" in text:
+            reduced = shell("cairn check m.pml --claim p+spin --reduce por:always,merge,dead", folder, path)
+            assert reduced.returncode == found[-1], text
+    return found
+
+
+def compare(seed, link):
+    text, claim = model(random.Random(seed))
+    theirs = verdicts(text, claim, os.environ["PATH"], False)
+    ours = verdicts(text, claim, link + ":" + os.environ["PATH"], True)
+    if ours != theirs:
+        print(f"FAIL seed {seed}: Spin {theirs}, Cairn {ours}\n{text}{claim}")
+        return "differ"
+    return "with an error" if ours[-1] else "without"
 
 
 def main():

@@ -205,7 +205,7 @@ static void test_warning(void **state) {
     FILE *out = open_memstream(&said, &n);
     diag_print(r.diag, out, false);
     fclose(out);
-    assert_int_equal(strstr(said, "warning: '[]' binds stronger") != NULL, try[i].warns);
+    assert_int_equal(strstr(said, "warning: '[]' binds more tightly") != NULL, try[i].warns);
     free(said);
     close_reading(&r);
   }

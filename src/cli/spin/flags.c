@@ -222,19 +222,24 @@ static bool read_flag(struct spin *s, char ***at) {
   return true;
 }
 
+static void warn_of_ignored(const char *word) {
+  fputs("warning: as in Spin, '", stderr);
+  fail_print_clean(stderr, word);
+  fputs("' after the model is ignored: put flags before the model\n", stderr);
+}
+
 bool spin_read_flags(struct spin *s) {
   for (char **at = s->word; *at != NULL; at++) {
     const bool replays =
         spin_has(s, SPIN_REPLAY) || spin_has(s, SPIN_ONLY_PRINTF) || spin_has(s, SPIN_COLUMNS);
-    if (at[1] == NULL && (**at != '-' || spin_has(s, SPIN_PAN)))
+    if (s->model != NULL)
+      warn_of_ignored(*at);
+    else if (spin_has(s, SPIN_PAN) ? at[1] == NULL : **at != '-')
       s->model = *at;
     else if (**at != '-' && replays && spin_has(s, SPIN_PAN))
       s->set[SPIN_TRAIL] = *at;
     else if (**at != '-')
-      return !fail_with(SPIN_FAILED,
-                        "unexpected '%.60s': the model is the last argument, and "
-                        "pan takes none",
-                        *at);
+      return !fail_with(SPIN_FAILED, "unexpected '%.60s': pan takes only flags", *at);
     else if (!read_flag(s, &at))
       return false;
   }

@@ -10,16 +10,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-const char *spin_formula(struct spin *s) {
-  if (spin_has(s, SPIN_FORMULA))
-    return s->set[SPIN_FORMULA];
-  const char *why = NULL;
-  const struct source *file = source_read(s->arena, s->set[SPIN_FORMULA_IN], &why);
-  if (file == NULL)
-    fail_with(SPIN_FAILED, "%s: %s", s->set[SPIN_FORMULA_IN], why);
-  return file == NULL ? NULL : file->text;
-}
-
 /* The formula of -f describes the errors. It goes to a file, where a replay finds it again. */
 static bool write_formula(struct spin *s) {
   const char *formula = spin_formula(s);

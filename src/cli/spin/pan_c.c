@@ -126,7 +126,7 @@ static void put_program(FILE *out, const struct spin *s, const struct loaded *l)
   put_text(out, "  0};\nstatic const char cairn_program[] = ", program, ";\n");
   put_text(out, "static const char cairn_model[] = ", s->model, ";\n");
   fputs("static const char *const cairn_words[] = {\"cairn\", \"spin\", ", out);
-  for (char **word = s->word; word[1] != NULL; word++)
+  for (char **word = s->word; *word != s->model; word++)
     put_text(out, "", *word, ", ");
   fputs("\"-pan\", 0};\n", out);
   put_files(out, l);

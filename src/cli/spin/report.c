@@ -20,13 +20,24 @@ static void print_fault(const struct ts_fault *fault, enum search_error_kind kin
     fputs(fault->message, stdout);
 }
 
+/* True if the cycle is only the step of a system that has ended, the last action of a product.
+ */
+static bool stands_still(const struct outcome *outcome) {
+  const struct search_trail *trail = &outcome->result->error.trail;
+  return trail->n_events > 0 &&
+         trail->event[trail->n_events - 1].action == outcome->shape->n_actions - 1;
+}
+
 void spin_print_error(const struct outcome *outcome) {
   const struct search_error *error = &outcome->result->error;
   const struct claim *claim = outcome->shape->product_of;
   if (error->kind == SEARCH_NO_ERROR)
     return;
   fputs("pan:1: ", stdout);
-  if (error->kind == SEARCH_ACCEPTANCE)
+  if (error->kind == SEARCH_ACCEPTANCE && claim->kind == CLAIM_ACCEPTANCE &&
+      stands_still(outcome))
+    fputs("accept stutter", stdout);
+  else if (error->kind == SEARCH_ACCEPTANCE)
     fputs("acceptance cycle", stdout);
   else if (error->kind == SEARCH_NONPROGRESS)
     fputs("non-progress cycle", stdout);
@@ -91,11 +102,11 @@ static void print_unreached(const struct outcome *outcome) {
 
 /* Says why, unless an error is the reason. A cycle may end even a search that goes on after
  * errors. */
-static bool is_incomplete(const struct outcome *outcome) {
+static bool is_incomplete(const struct outcome *outcome, bool leaves_out) {
   const struct search_result *r = outcome->result;
   const bool is_cut = r->limit != SEARCH_NO_LIMIT && r->limit != SEARCH_MAX_ERRORS;
   const bool is_unchecked =
-      r->verdict == SEARCH_VERIFIED && outcome->verdict != OUTCOME_VERIFIED;
+      r->verdict == SEARCH_VERIFIED && (leaves_out || outcome->verdict != OUTCOME_VERIFIED);
   if (r->limit == SEARCH_MEMORY)
     puts("pan: out of memory: reached -DMEMLIM bound or the memory of the machine");
   else if (r->limit == SEARCH_INTERRUPTED)
@@ -152,7 +163,7 @@ static void print_figures(const struct spin *s, const struct outcome *outcome) {
 void spin_print_summary(const struct spin *s, const struct spin_search *search,
                         const struct outcome *outcome) {
   const struct search_result *r = outcome->result;
-  const bool is_cut = is_incomplete(outcome);
+  const bool is_cut = is_incomplete(outcome, search->leaves_out);
   printf("\n(Cairn %s, with the command line of Spin Version 6.5.2)\n", outcome->version);
   if (is_cut)
     puts("Warning: Search not completed");

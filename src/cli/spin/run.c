@@ -57,6 +57,13 @@ static void print_in_column(struct run *r, const struct inside_note *note, uint3
   fputc('\n', stdout);
 }
 
+static bool is_rendezvous(const struct run *r, uint32_t queue) {
+  const struct ts_shape *shape = r->ts->shape;
+  const uint32_t i =
+      queue == 0 ? TS_NONE : ts_channel_numbered(shape, queue, r->steps.previous);
+  return i != TS_NONE && ts_notes(shape)->channel[i].capacity == 0;
+}
+
 /* In a rendezvous the receiver is the last mover. */
 static void print_note(void *context, const struct inside_note *note) {
   struct run *r = context;
@@ -75,7 +82,7 @@ static void print_note(void *context, const struct inside_note *note) {
     print_in_column(r, note, queue, p.pid);
   } else if (shows(r, sends ? SPIN_SENDS : SPIN_RECEIVES)) {
     spin_print_mover(r->step, &p, m->place);
-    fputs(sends ? " Send " : " Recv ", stdout);
+    fputs(!sends ? " Recv " : is_rendezvous(r, queue) ? " Sent " : " Send ", stdout);
     print_fields(note->text);
     printf("\t%s queue %u (%s)\n", sends ? "->" : "<-", queue,
            spin_channel_name(note->channel));

@@ -136,7 +136,10 @@ struct loaded;
 bool spin_parse(struct spin *, struct loaded *, bool warns);
 /* The claim that pan runs without -N, or NULL. */
 const struct claim *spin_default_claim(const struct spin *, const struct loaded *);
-/* The text of -f or -F; NULL after a message. */
+
+/* formula.c */
+
+/* The formula of -f or -F in Cairn's syntax; NULL after a message. */
 const char *spin_formula(struct spin *);
 
 /* pan_c.c */
@@ -155,7 +158,8 @@ int spin_verify(struct spin *);
 struct spin_search { /* what was looked for */
   const char *claim; /* or NULL */
   bool acceptance, progress;
-  bool skips_ends; /* because of -a or a claim */
+  bool skips_ends; /* because of -a */
+  bool leaves_out; /* a property of the model that Cairn cannot check */
 };
 
 /* The line "pan:1: …", if there is an error. */

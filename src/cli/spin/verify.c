@@ -1,8 +1,7 @@
 /* verify.c - pan and spin -run: from the settings to searches of the driver.
  *
  * As in pan, one claim runs, and cycles are errors only with -a or -l. The accept labels of
- * processes count as the claim's own. Without a claim they get a second search, if the first
- * finds no error.
+ * processes count as the claim's own.
  */
 #include "cli/spin/spin.h"
 
@@ -25,7 +24,6 @@ struct verification {
   bool has_claims, has_trace, has_accept_labels, claim_has_cycles, writes_trails;
   bool any_accepts; /* some process or claim has accept labels in pan */
   bool claim_is_formula;
-  bool runs_claim;
 };
 
 /* ---- what to search for ----------------------------------------------------------------- */
@@ -39,11 +37,33 @@ static const struct claim *named_claim(const struct ir_model *model, const char 
   return NULL;
 }
 
+static bool begins_with(const char *text, const char *start) {
+  return strncmp(text, start, strlen(start)) == 0;
+}
+
+/* Warns of what pan would check and Cairn cannot. Returns how many claims are among it. */
+static uint32_t note_unchecked(struct verification *v, const struct ir_model *model,
+                               bool needs_claims) {
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < model->n_unchecked; i++) {
+    const char *what = model->unchecked[i];
+    const bool is_claim = begins_with(what, "ltl ") || begins_with(what, "never claim ");
+    n += is_claim;
+    if (is_claim && !needs_claims)
+      continue;
+    printf("warning: Cairn cannot check %s\n", what);
+    v->search.leaves_out = true;
+  }
+  return n;
+}
+
 static bool choose_claim(struct verification *v, const struct loaded *l) {
   const struct spin *s = v->s;
   const struct claim *claim = spin_default_claim(s, l);
   const char *name = s->set[SPIN_CLAIM];
-  uint32_t n = l->model->n_unchecked;
+  const struct claim *named = name == NULL ? NULL : named_claim(l->model, name);
+  const bool has_none = spin_has(s, SPIN_NO_CLAIM) || spin_has(s, SPIN_NP);
+  uint32_t n = note_unchecked(v, l->model, !has_none && named == NULL);
   for (uint32_t i = 0; i < l->model->claims.n; i++) {
     const struct claim *c = &l->model->claims.at[i];
     v->has_accept_labels |= c->kind == CLAIM_ACCEPTANCE;
@@ -52,11 +72,8 @@ static bool choose_claim(struct verification *v, const struct loaded *l) {
     n += !claim_is_label(c);
   }
   v->has_claims = n > 0;
-  if (spin_has(s, SPIN_NO_CLAIM) || spin_has(s, SPIN_NP))
+  if (has_none)
     return true;
-  for (uint32_t i = 0; i < l->model->n_unchecked; i++)
-    printf("warning: Cairn cannot check %s\n", l->model->unchecked[i]);
-  const struct claim *named = name == NULL ? NULL : named_claim(l->model, name);
   if (named != NULL)
     claim = named;
   else if (name != NULL && n > 1)
@@ -68,10 +85,6 @@ static bool choose_claim(struct verification *v, const struct loaded *l) {
     v->search.claim = arena_printf(s->arena, "%s", claim->name);
     v->claim_has_cycles = claim->has_cycles;
     v->claim_is_formula = claim->kind == CLAIM_FORMULA;
-    /* The automaton of a formula that always holds, such as [] (N > 0) for a constant, is
-     * empty. Spin's is not, so pan still finds the model's own errors. */
-    v->runs_claim =
-        !v->claim_is_formula || claim->first[claim->initial] < claim->first[claim->initial + 1];
   }
   return true;
 }
@@ -117,7 +130,7 @@ static bool choose_cycles(struct verification *v) {
                           (v->search.claim != NULL || v->has_accept_labels);
   v->search.progress = spin_has(s, SPIN_PROGRESS);
   v->search.acceptance = !spin_has(s, SPIN_NP) && (spin_has(s, SPIN_ACCEPTANCE) || is_implied);
-  v->search.skips_ends = (v->search.acceptance && v->any_accepts) || v->search.claim != NULL;
+  v->search.skips_ends = v->search.acceptance && v->any_accepts;
   const char *why = contradiction(s, &v->search);
   if (why != NULL)
     return !fail_with(SPIN_FAILED, "%s", why);
@@ -133,22 +146,22 @@ static bool choose_cycles(struct verification *v) {
 /* ---- the options of a search ------------------------------------------------------------ */
 
 /* --claim none would also switch off a trace. */
-static void add_property(struct verification *v, struct spin_words *words, bool of_labels) {
+static void add_property(struct verification *v, struct spin_words *words) {
   struct spin *s = v->s;
-  const bool is_np = spin_has(s, SPIN_NP), has_claim = v->runs_claim;
-  const bool joins =
-      has_claim && v->claim_is_formula && v->has_accept_labels && v->search.acceptance;
-  const bool leaves_claim =
-      !has_claim && (spin_has(s, SPIN_NO_CLAIM) || v->search.claim != NULL);
+  const bool is_np = spin_has(s, SPIN_NP), has_claim = v->search.claim != NULL;
+  const bool of_labels = v->search.acceptance && v->has_accept_labels;
   if (has_claim)
-    spin_add(s, words, "--claim=%s%s", v->search.claim, joins ? CLAIM_WITH_LABELS : "");
-  else if (of_labels || (v->has_claims && !v->has_trace && leaves_claim))
+    spin_add(s, words, "--claim=%s%s", v->search.claim,
+             v->claim_is_formula ? CLAIM_AS_SPIN : "");
+  else if (of_labels)
+    spin_add(s, words, "--claim=acceptance");
+  else if (v->has_claims && !v->has_trace && spin_has(s, SPIN_NO_CLAIM))
     spin_add(s, words, "--claim=none");
-  else if (leaves_claim && !is_np)
+  else if (spin_has(s, SPIN_NO_CLAIM) && !is_np)
     spin_add(s, words, "--property=safety");
-  if (of_labels || is_np)
-    spin_add(s, words, of_labels ? "--property=acceptance" : "--property=progress");
-  if (spin_has(s, SPIN_FAIR) && (of_labels || is_np || joins || v->claim_has_cycles))
+  if ((of_labels && !has_claim) || is_np)
+    spin_add(s, words, is_np ? "--property=progress" : "--property=acceptance");
+  if (spin_has(s, SPIN_FAIR) && (of_labels || is_np || v->claim_has_cycles))
     spin_add(s, words, "--fairness=weak");
   if (spin_has(s, SPIN_NO_XR_XS) || spin_has(s, SPIN_NO_REDUCE))
     spin_add(s, words, "--no-xr-xs");
@@ -214,10 +227,10 @@ static void say_written(const char *path) {
 }
 
 /* NULL after a message. */
-static struct driver *search_with(struct verification *v, bool of_labels, FILE *messages) {
+static struct driver *search_with(struct verification *v, FILE *messages) {
   struct spin *s = v->s;
   struct spin_words words = spin_command(s, "check");
-  add_property(v, &words, of_labels);
+  add_property(v, &words);
   add_limits(s, &words);
   add_order(v, &words);
   if (spin_has(s, SPIN_STORE))
@@ -242,12 +255,12 @@ static struct driver *search_with(struct verification *v, bool of_labels, FILE *
 
 /* A storage flag that Cairn cannot combine with the others gives way to the default store,
  * which is exact. */
-static struct driver *search(struct verification *v, bool of_labels) {
+static struct driver *search(struct verification *v) {
   struct spin *s = v->s;
   char *said = NULL;
   size_t size = 0;
   FILE *held = spin_has(s, SPIN_STORE) ? open_memstream(&said, &size) : NULL;
-  struct driver *d = search_with(v, of_labels, held != NULL ? held : stderr);
+  struct driver *d = search_with(v, held != NULL ? held : stderr);
   if (held == NULL)
     return d;
   const bool is_refused = d != NULL && driver_result(d)->outcome->verdict == OUTCOME_REJECTED;
@@ -256,28 +269,21 @@ static struct driver *search(struct verification *v, bool of_labels) {
   free(said);
   if (!is_refused)
     return d;
-  const char *why = driver_result(d)->outcome->reason;
-  why = arena_printf(s->arena, "%s", why == NULL ? "" : why);
   driver_close(d);
   s->set[SPIN_STORE] = NULL;
-  d = search_with(v, of_labels, stderr);
+  d = search_with(v, stderr);
   if (d != NULL && driver_result(d)->outcome->verdict != OUTCOME_REJECTED)
-    fprintf(stderr, "note: the default store took the place of the storage flag: %s\n", why);
+    fputs("note: the storage flag cannot be combined with this search, so the exact default "
+          "store was used\n",
+          stderr);
   return d;
 }
 
-static bool is_clean(const struct driver *d) {
-  const struct outcome *outcome = d == NULL ? NULL : driver_result(d)->outcome;
-  return outcome != NULL && outcome->result != NULL && outcome->reason == NULL &&
-         outcome->result->error.kind == SEARCH_NO_ERROR &&
-         outcome->result->limit == SEARCH_NO_LIMIT;
-}
-
 /* pan ends with 0 whatever it has found. Without -e it writes a trail at the last error that -c
- * allows. */
+ * allows, and with -i at any. */
 static int report(const struct verification *v, struct driver *d) {
   const struct outcome *outcome = driver_result(d)->outcome;
-  const uint64_t errors = spin_number(v->s, SPIN_ERRORS, 1);
+  const uint64_t errors = spin_has(v->s, SPIN_SHORTEST) ? 1 : spin_number(v->s, SPIN_ERRORS, 1);
   if (outcome->result == NULL || outcome->verdict == OUTCOME_REJECTED)
     return SPIN_FAILED;
   spin_print_error(outcome);
@@ -292,16 +298,15 @@ int spin_verify(struct spin *s) {
   struct verification v = {.s = s};
   if (spin_has(s, SPIN_PROGRESS) && !spin_has(s, SPIN_PAN))
     s->set[SPIN_NP] = "";
+  if (spin_has(s, SPIN_NP) && !spin_has(s, SPIN_PAN) && !spin_has(s, SPIN_ACCEPTANCE) &&
+      !spin_has(s, SPIN_SAFETY) && !spin_has(s, SPIN_BFS))
+    s->set[SPIN_PROGRESS] = "";
   if (!read_model(&v) || !choose_cycles(&v))
     return SPIN_FAILED;
   if (spin_has(s, SPIN_ALL_TRAILS) || spin_number(s, SPIN_ERRORS, 1) > 1 || v.writes_trails)
     s->set[SPIN_CORES] = NULL; /* errors and trails are numbered by one thread */
   clock_watch_signals();
-  struct driver *d = search(&v, false);
-  if (is_clean(d) && v.search.acceptance && v.has_accept_labels && !v.runs_claim) {
-    driver_close(d);
-    d = search(&v, true);
-  }
+  struct driver *d = search(&v);
   const int status = d == NULL ? SPIN_FAILED : report(&v, d);
   driver_close(d);
   return status;

@@ -23,7 +23,7 @@ bool claim_names_has(const struct ir_model *model, const char *name) {
 
 static bool has_claim(const struct ts_shape *shape, const char *name) {
   for (uint32_t i = 0; i < shape->n_claims; i++)
-    if (!claim_is_label(&shape->claim[i]) && claim_is_called(&shape->claim[i], name))
+    if (claim_is_called(&shape->claim[i], name))
       return true;
   for (uint32_t i = 0; i < shape->n_unchecked; i++)
     if (strstr(shape->unchecked[i], name) != NULL)

@@ -13,16 +13,19 @@ static bool is_name(const char *text) {
   return true;
 }
 
-static void print_literal(FILE *out, const char *text, bool negated, bool alone) {
+static void print_literal(FILE *out, const char *text, bool negated, bool alone, bool macros) {
   const char *not_ = negated ? "!" : "";
-  if (is_name(text) || (alone && !negated))
+  const size_t n = strlen(text);
+  if (macros && text[0] == '{' && strchr(text, '}') == text + n - 1)
+    fprintf(out, "%s(%.*s)", not_, (int)n - 2, text + 1);
+  else if ((is_name(text) && !macros) || (alone && !negated))
     fprintf(out, "%s%s", not_, text);
   else
     fprintf(out, "%s(%s)", not_, text);
 }
 
 static void print_cube(FILE *out, const struct format_automaton *a, struct label_cube c,
-                       bool alone) {
+                       bool alone, bool macros) {
   const char *between = "";
   const bool one = alone && __builtin_popcountll(c.yes | c.no) == 1;
   for (uint32_t i = 0; i < a->n_atoms; i++) {
@@ -30,18 +33,20 @@ static void print_cube(FILE *out, const struct format_automaton *a, struct label
     if (((c.yes | c.no) & bit) == 0)
       continue;
     fputs(between, out);
-    print_literal(out, a->atom[i], (c.no & bit) != 0, one);
+    print_literal(out, a->atom[i], (c.no & bit) != 0, one, macros);
     between = " && ";
   }
   if (*between == '\0')
     fputs("true", out);
 }
 
-/* A label in the language's notation: "p && !q || r", "true". */
-static void print_label(FILE *out, const struct format_automaton *a, struct label l) {
+/* A label in the language's notation: "p && !q || r", "true". If names may be `macros`, they
+ * get parentheses. */
+static void print_label(FILE *out, const struct format_automaton *a, struct label l,
+                        bool macros) {
   for (uint32_t i = 0; i < l.n; i++) {
     fputs(i > 0 ? " || " : "", out);
-    print_cube(out, a, l.at[i], l.n == 1);
+    print_cube(out, a, l.at[i], l.n == 1, macros);
   }
   if (l.n == 0)
     fputs("false", out);
@@ -89,7 +94,7 @@ void format_text(FILE *out, const struct format_automaton *a) {
       fprintf(out, "  -> %u", b->edge[i].to);
       print_marks(out, " {", b->state_marks ? 0 : b->edge[i].marks, "}");
       fputs("  ", out);
-      print_label(out, a, b->edge[i].label);
+      print_label(out, a, b->edge[i].label, false);
       fputc('\n', out);
     }
   }
@@ -105,7 +110,7 @@ static void print_quoted(FILE *out, const struct format_automaton *a, struct lab
   FILE *memory = open_memstream(&text, &length);
   if (memory == NULL)
     return;
-  print_label(memory, a, l);
+  print_label(memory, a, l, false);
   fclose(memory);
   for (size_t i = 0; i < length; i++) {
     if (text[i] == '"' || text[i] == '\\')
@@ -172,8 +177,15 @@ static void print_never_state(FILE *out, const struct format_automaton *a, uint3
   }
   fputs(":\n  do\n", out);
   for (uint32_t i = b->first[s]; i < b->first[s + 1]; i++) {
-    fputs("  :: (", out);
-    print_label(out, a, b->edge[i].label);
+    const bool fails = a->asserts && accepts_all(b, b->edge[i].to);
+    fputs(fails ? "  :: atomic { (" : "  :: (", out);
+    print_label(out, a, b->edge[i].label, true);
+    if (fails) {
+      fputs(") -> assert(!(", out);
+      print_label(out, a, b->edge[i].label, true);
+      fputs(")) }\n", out);
+      continue;
+    }
     fputs(") -> goto ", out);
     print_state_name(out, b, b->edge[i].to);
     fputc('\n', out);

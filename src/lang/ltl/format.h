@@ -14,6 +14,7 @@ struct format_automaton {
   const char *const *atom; /* their text */
   struct kind kind;
   bool stutter_invariant; /* is known to be */
+  bool asserts; /* a never claim fails an assertion where it could end, as Spin's do */
 };
 
 /* Each writes the whole; errors of the stream are the caller's to look for. */

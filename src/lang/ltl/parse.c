@@ -86,9 +86,6 @@ static struct ltl_node *join(struct parser *p, enum ltl_op op, const struct ltl_
 
 /* ---- expressions ------------------------------------------------------------------------ */
 
-/* Groups are looked through once at each level. */
-#define FORMULA_BYTES 65536u
-
 /* Whether an expression ends before this token. */
 static bool ends_expression(struct ltl_token t) {
   return t.kind == LTL_T_END || t.kind == LTL_T_BINARY || t.kind == LTL_T_CLOSE;
@@ -337,7 +334,7 @@ static void check_implication(struct parser *p, const struct ltl_node *root) {
   const char *always = signs ? "[]" : "always";
   const char *implies = signs ? "->" : "implies";
   diag_warning(p->diag, root->span,
-               "'%s' binds stronger than '%s': only what is left of '%s' has to hold always",
+               "'%s' binds more tightly than '%s', so it applies only to the left side of '%s'",
                always, implies, implies);
   diag_hint(p->diag, "if the implication is meant to hold always, write %s (p %s q)", always,
             implies);
@@ -358,7 +355,7 @@ static void check_proposition(struct parser *p, uint32_t i) {
   const char *text = p->formula->atom[i], *after_letters = text + strspn(text, "GFX");
   const bool is_glued = after_letters > text && islower((unsigned char)*after_letters) &&
                         !isalpha((unsigned char)after_letters[1]);
-  const bool has_sign = strpbrk(text, "(\"") == NULL &&
+  const bool has_sign = strpbrk(text, "({\"") == NULL &&
                         (strpbrk(text, "&|~") != NULL || strstr(text, "=>") != NULL);
   if (!is_glued && !has_sign)
     return;
@@ -370,9 +367,9 @@ static void check_proposition(struct parser *p, uint32_t i) {
 struct ltl_formula *ltl_parse(struct arena *arena, struct diag *diag,
                               const struct source *source, const struct ltl_reader *reader) {
   struct parser p = {.arena = arena, .diag = diag, .source = source, .reader = reader};
-  if (source->length > FORMULA_BYTES) {
+  if (source->length > LTL_BYTES) {
     diag_error(diag, (struct span){source, 0, 0}, "this formula is longer than %u bytes",
-               FORMULA_BYTES);
+               LTL_BYTES);
     return NULL;
   }
   p.formula = ARENA_NEW(arena, struct ltl_formula);

@@ -22,7 +22,9 @@
  *  EQUIVALENT   a, b    <-> equivalent
  *  UNTIL        a, b    U   until stronguntil
  *  WEAK_UNTIL   a, b    W   weakuntil
- *  RELEASE      a, b    V   release */
+ *  RELEASE      a, b    V   release *//* The longest formula. Groups are looked through once at each level. */
+#define LTL_BYTES 65536u
+
 enum ltl_op {
   LTL_TRUE,
   LTL_FALSE,

@@ -361,19 +361,34 @@ static void add(struct promela_lower *l, const struct claim *claim, const char *
     l->ir.unchecked[l->ir.n_unchecked++] = arena_printf(l->arena, "%s (%s)", claim->what, why);
 }
 
-/* The claim NAME+accept exists only if it is asked for by name. */
-static void add_with_labels(struct promela_lower *l, const struct language_options *o,
-                            const struct promela_formula *formula) {
-  const char *name = arena_printf(l->arena, "%s" CLAIM_WITH_LABELS, formula->name), *why = NULL;
+/* A state that accepts whatever follows is an error at once, so no cycle is needed to find it.
+ */
+static void fail_early(struct arena *arena, struct claim *claim) {
+  uint8_t *is_error = ARENA_ARRAY(arena, claim->n_states, uint8_t);
+  for (uint32_t i = 0; i < claim->first[claim->n_states]; i++)
+    if (claim->edge[i].marks != 0 && claim_edge_waits(&claim->edge[i])) {
+      is_error[claim->edge[i].from] = 1;
+      claim->is_error = is_error;
+    }
+}
+
+/* The claim NAME+spin exists only if it is asked for by name. It follows the runs that Spin's
+ * claim follows, which matters for assertions and accept labels, and where cycles are not
+ * searched for. */
+static void add_as_spin(struct promela_lower *l, const struct language_options *o,
+                        const struct promela_formula *formula) {
+  const char *name = arena_printf(l->arena, "%s" CLAIM_AS_SPIN, formula->name), *why = NULL;
   struct claim claim;
   if (o->n_claims == 0 || !is_chosen(o, name))
     return;
-  if (lower_formula(l, formula, &claim, &why))
-    why = lower_join_accept_labels(l, &claim);
-  claim.kind = CLAIM_AUTOMATON;
+  const bool fits = lower_formula(l, formula, true, &claim, &why);
   claim.name = name;
   claim.alias = NULL;
-  claim.what = arena_printf(l->arena, "claim %s", name);
+  claim.general = NULL;
+  if (fits && claim.is_error == NULL)
+    fail_early(l->arena, &claim);
+  if (fits)
+    why = lower_has_accept_labels(l) ? lower_join_accept_labels(l, &claim) : NULL;
   add(l, &claim, why);
 }
 
@@ -385,8 +400,8 @@ void lower_claims(struct promela_lower *l, const struct language_options *o) {
   l->in_claim = true;
   for (uint32_t i = 0; i < model->formulas.n; i++) {
     if (is_taken(l, o, model->formulas.at[i]->name, model->formulas.at[i]->alias))
-      add(l, &claim, lower_formula(l, model->formulas.at[i], &claim, &why) ? NULL : why);
-    add_with_labels(l, o, model->formulas.at[i]);
+      add(l, &claim, lower_formula(l, model->formulas.at[i], false, &claim, &why) ? NULL : why);
+    add_as_spin(l, o, model->formulas.at[i]);
   }
   for (uint32_t i = 0; i < model->proctypes.n; i++)
     if (model->proctypes.at[i]->kind == PROMELA_NEVER &&

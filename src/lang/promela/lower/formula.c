@@ -103,7 +103,7 @@ bool lower_atom(struct promela_lower *l, const struct promela_expr *e, uint32_t 
 struct reading {
   struct promela_lower *l;
   uint32_t first;
-  bool many;
+  bool many, keeps_constants;
 };
 
 /* Whether there is a temporal operator inside. */
@@ -150,6 +150,12 @@ static const struct ltl_node *atom_of(struct reading *r, const struct promela_ex
   struct claim_cube cube;
   struct ir_expr *condition = condition_of(r->l, e);
   const char *text = is_same_span(e->span, around) ? NULL : atom_text(r->l, e, condition);
+  if (r->keeps_constants &&
+      condition->kind == IR_CONST) { /* n == n or n != n, a new atom each time */
+    condition = lower_new(r->l, condition->value != 0 ? IR_EQ : IR_NE, e->span);
+    condition->a = lower_constant(r->l, (int32_t)r->l->ir.atoms.n, e->span);
+    condition->b = condition->a;
+  }
   bool may = lower_atom_of(r->l, text, condition, r->first, &cube, &r->many);
   if (!may || (cube.yes | cube.no) == 0)
     return ltl_node_make(arena, may ? LTL_TRUE : LTL_FALSE, NULL, NULL, e->span);
@@ -168,8 +174,8 @@ static const struct ltl_node *node_of(struct reading *r, const struct promela_ex
 }
 
 bool lower_formula(struct promela_lower *l, const struct promela_formula *formula,
-                   struct claim *claim, const char **why) {
-  struct reading reading = {.l = l, .first = l->ir.atoms.n};
+                   bool keeps_constants, struct claim *claim, const char **why) {
+  struct reading reading = {.l = l, .first = l->ir.atoms.n, .keeps_constants = keeps_constants};
   const struct ltl_node *root = node_of(&reading, formula->formula, (struct span){0});
   *claim = (struct claim){.name = formula->name,
                           .alias = formula->alias,

@@ -66,6 +66,7 @@ struct promela_lower {
   bool initialising;   /* globals stand for their initial values */
   bool has_failed;
   bool unrevised;                  /* see language_options */
+  const struct flow *trace_flow;   /* of ir.trace */
   bool has_claim;                  /* some search may run a claim */
   struct ir_variable *claim_count; /* see lower_claim_count(); NULL: not needed so far */
 };
@@ -159,6 +160,11 @@ struct ir_expr *lower_zero_unless_alive(struct promela_lower *, const struct pro
  * claims are not counted. */
 struct ir_variable *lower_claim_count(struct promela_lower *, struct span);
 
+/* The condition that the trace is at a label with this flag; NULL if it has none. */
+struct ir_expr *lower_trace_is_at(struct promela_lower *, unsigned flag);
+/* np_: neither a process nor the trace is at a progress label. */
+struct ir_expr *lower_nonprogress(struct promela_lower *, struct span);
+
 /* ---- claim_names.c ---- */
 
 /* Gives the unnamed formulas their final names and aliases. */
@@ -218,9 +224,11 @@ void lower_trace(struct promela_lower *, const struct language_options *);
 
 /* The claims of the model that are wanted; those that cannot be run are named as unchecked. */
 void lower_claims(struct promela_lower *, const struct language_options *);
-/* The claim that accepts what violates the formula. False: it would be too large, see *why. */
-bool lower_formula(struct promela_lower *, const struct promela_formula *, struct claim *,
-                   const char **why);
+/* The claim that accepts what violates the formula. False: it would be too large, see *why.
+ * `keeps_constants`: a constant condition is an atom like any other, as in Spin, and does not
+ * simplify the automaton. */
+bool lower_formula(struct promela_lower *, const struct promela_formula *, bool keeps_constants,
+                   struct claim *, const char **why);
 /* A condition as an atom of the claim that begins with atom number `first` of the model: what a
  * letter must have, or must not; both 0: always true. False: never true, or (*many) the claim
  * has as many atoms as there may be. */
@@ -232,11 +240,11 @@ bool lower_atom_of(struct promela_lower *, const char *text, struct ir_expr *, u
 
 /* ---- labels.c ---- */
 
-bool lower_has_accept_labels(const struct promela_lower *);
-/* The condition that some process is at an accept label. */
+bool lower_has_accept_labels(struct promela_lower *);
+/* The condition that a process or the trace is at an accept label. */
 struct ir_expr *lower_accepted(struct promela_lower *);
-/* Makes the claim that lower_formula() made last accept there too, as a never claim does.
- * Returns why that is not possible, or NULL. */
+/* Makes the claim that lower_formula() made last accept at accept labels too, as a never claim
+ * does. Returns why that is not possible, or NULL. */
 const char *lower_join_accept_labels(struct promela_lower *, struct claim *);
 /* Adds the claim that accepts cycles without progress. */
 void lower_progress_claim(struct promela_lower *);

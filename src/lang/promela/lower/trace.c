@@ -151,7 +151,12 @@ static const char *make(struct promela_lower *l, struct lower_frame *frame) {
                         .edge = t.edges.at,
                         .n_channels = t.n_channels,
                         .watched = t.watched};
+  for (uint32_t i = 0; i < f->n_locations; i++) {
+    trace->has_accept_label |= (f->location[i]->marks & IR_ACCEPTING) != 0;
+    trace->has_progress_label |= (f->location[i]->marks & IR_PROGRESS) != 0;
+  }
   l->ir.trace = trace;
+  l->trace_flow = f;
   return NULL;
 }
 
