@@ -40,6 +40,7 @@ foreach name, argument : {'floors': [root, build], 'cycles': build, 'map': root,
   test(name, python, args: [tools / name + '.py', argument], suite: 'structure')
   test(name + '-selftest', python, args: [tools / name + '.py', '--selftest'], suite: 'structure')
 endforeach
+test('prefetch', python, args: files('tools/prefetch.py'), suite: 'structure')
 test('check-selftest', python, args: [tools / 'check.py', '--selftest'], suite: 'structure')
 # clang-tidy can take minutes, so it is no test: `make lint` runs it.
 foreach name : ['format', 'cppcheck']

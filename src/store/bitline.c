@@ -11,6 +11,8 @@
  */
 #include "store/bits/table.h"
 
+#include "base/prefetch.h"
+
 #include <string.h>
 
 enum { PIECE_BITS = 9, PIECES = 64 / PIECE_BITS /* of one word */ };
@@ -83,7 +85,7 @@ static inline void set(struct store *s, uint64_t hash) {
 
 static inline void prefetch(const struct bits_table *t, const uint64_t *hash, uint32_t n) {
   for (uint32_t r = 0; r < n; r++)
-    __builtin_prefetch(line_of(t, bits_hash(t, hash[r])), 1);
+    prefetch_write(line_of(t, bits_hash(t, hash[r])));
 }
 
 static void bitline_prefetch(const struct store_work *work, const uint64_t *hash, uint32_t n) {

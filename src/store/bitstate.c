@@ -15,6 +15,8 @@
  */
 #include "store/bits/table.h"
 
+#include "base/prefetch.h"
+
 struct store {
   struct bits_table table;
 };
@@ -51,7 +53,7 @@ static inline void prefetch(const struct bits_table *t, const uint64_t *hash, ui
   for (uint32_t r = 0; r < n; r++) {
     uint64_t own = bits_hash(t, hash[r]), g = own, step = bits_mixed(own, 0) | 1;
     for (uint32_t i = 0; i < t->k; i++, g += step)
-      __builtin_prefetch(&t->word[bits_scale(g, t->bits) / 64], 1);
+      prefetch_write(&t->word[bits_scale(g, t->bits) / 64]);
   }
 }
 

@@ -9,11 +9,6 @@
  * second compares them, row by row packed (then rows->met hears); the third looks up and
  * inserts what is left, nearly always new states. So the ways from memory overlap, and whether
  * a state is old, which no processor can predict, decides on no branch: they are listed.
- *
- * Measured on at.4, breadth-first (AMD EPYC 9005-class at about 2.6 GHz, 2 MiB pages by
- * madvise, processor time), against branches row by row: from 12.7 to 14.3 million events per
- * second; comparing a bucket's tags by vector instructions gave 16.3; handing the place
- * where a search ended to insertion, 16.9.
  */
 #include "store/index/glance.h"
 #include "store/room/extra.h"
@@ -23,6 +18,8 @@
 #include "store/store.h"
 
 #include "ts/pack.h"
+
+#include "base/prefetch.h"
 
 #include <assert.h>
 #include <string.h>
@@ -154,11 +151,11 @@ struct work { /* rows of a batch */
   uint32_t bytes[FULL_BATCH]; /* of the packed row, which is at packed + k * s->room */
 };
 
+/* Both ends: one in five vectors of 14 bytes spans two cache lines. */
 static inline void prefetch_vector(const struct store *s, uint64_t id) {
   const uint8_t *at = vectors_at(&s->vectors, id);
-  __builtin_prefetch(at);
-  /* One in five of 14 bytes is astride. */
-  __builtin_prefetch(at + (s->vectors.fixed ? s->vectors.bytes - 1 : 64));
+  prefetch_read(at);
+  prefetch_read(at + (s->vectors.fixed ? s->vectors.bytes - 1 : 64));
 }
 
 INDEX_INLINE void look_at_all(const struct store *s, uint32_t n, struct glance *g, bool wide) {

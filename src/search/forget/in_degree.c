@@ -22,6 +22,8 @@
 #include "search/forget/counters.h"
 #include "search/forget/once.h"
 
+#include "base/prefetch.h"
+
 struct forget {
   struct once once;
   struct counters *counters; /* of the first search, or, where a search is resumed, */
@@ -85,7 +87,7 @@ static void closed(struct forget *f, uint64_t ref, const uint8_t *row, uint32_t 
 
 static void prefetch(const struct forget *f, const uint64_t *hash, uint32_t n) {
   for (uint32_t i = 0; i < n; i++)
-    __builtin_prefetch(counters_of(f->counters, hash[i]), 1);
+    prefetch_write(counters_of(f->counters, hash[i]));
 }
 
 static uint32_t bits(const struct ts_shape *shape, const struct search_options *options) {

@@ -25,6 +25,7 @@
 #include "ts/hash.h"
 
 #include "base/array.h"
+#include "base/prefetch.h"
 
 #define EVERYTHING ((struct ts_event){TS_NONE, TS_NONE})
 
@@ -248,7 +249,7 @@ bool levels_settled(struct frontier *f, const struct open_range *range) {
 static inline void prefetch_node(const struct frontier *f) {
   enum { AHEAD = 8 };
   if (f->fired + AHEAD < f->next_begin)
-    __builtin_prefetch(tdtree_at(f->config.tree, f->items.at[f->fired + AHEAD]), 1);
+    prefetch_write(tdtree_at(f->config.tree, f->items.at[f->fired + AHEAD]));
 }
 
 bool levels_next(struct frontier *f, struct open *open) {

@@ -5,6 +5,8 @@
  */
 #include "search/frontier/queue.h"
 
+#include "base/prefetch.h"
+
 #include <assert.h>
 #include <string.h>
 
@@ -143,7 +145,7 @@ static void prefetch_node(const struct queue *q) {
   if (end - q->read <= (ptrdiff_t)(AHEAD * sizeof node))
     return;
   memcpy(&node, at, sizeof node);
-  __builtin_prefetch(tdtree_at(q->tree, node), 1);
+  prefetch_write(tdtree_at(q->tree, node));
 }
 
 void queue_read(struct queue *q, uint8_t *row, struct open *open) {

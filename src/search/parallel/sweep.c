@@ -8,6 +8,8 @@
 
 #include "search/fire.h"
 
+#include "base/prefetch.h"
+
 #include <string.h>
 
 enum pass { REACH, TRIM, LINK };
@@ -161,7 +163,7 @@ static void take(struct partition *p) {
   p->search.store_kind->find(p->worker.store, rows, 0, rows->batch.n);
   for (uint32_t i = 0; i < rows->batch.n; i++)
     if (rows->ref[i] < s->known)
-      __builtin_prefetch(&s->entry[rows->ref[i]], 1);
+      prefetch_write(&s->entry[rows->ref[i]]);
   for (uint32_t i = 0; i < rows->batch.n; i++)
     if (rows->ref[i] < s->known && bits_test(s->inside, rows->ref[i]))
       arrive(s, (uint32_t)rows->ref[i], &rows->batch.edge[i], rows->pred[i]);

@@ -8,6 +8,8 @@
  */
 #include "search/parallel/team.h"
 
+#include "base/prefetch.h"
+
 #include <string.h>
 
 #define WIRE_INLINE static inline __attribute__((always_inline))
@@ -114,7 +116,7 @@ WIRE_INLINE bool send_as(struct partition *p, struct form form) {
     struct outbox *out = &p->out[to];
     if (out->at > out->last)
       break;
-    __builtin_prefetch(out->at + AHEAD, 1);
+    prefetch_write(out->at + AHEAD);
     uint8_t *at = put(put(out->at, raw, 8), rows->number[i], 8);
     if (form.has_node)
       at = put(at, rows->parent[i], 4);
@@ -181,7 +183,7 @@ WIRE_INLINE void receive_as(struct partition *p, struct inbox *in, struct form f
   for (uint8_t *row = rows_at(rows, i); i < most && at < end; i++, row += stride) {
     const uint64_t raw = load(at), tag = load(at + 8);
     uint32_t length = fixed;
-    __builtin_prefetch(at + AHEAD);
+    prefetch_read(at + AHEAD);
     at += 16;
     uint32_t node = 0, ticket = 0;
     if (form.has_node) {

@@ -11,6 +11,7 @@
 #include "search/stack/on_stack.h"
 
 #include "base/array.h"
+#include "base/prefetch.h"
 #include "ts/hash.h"
 
 enum {
@@ -85,7 +86,7 @@ bool path_push(struct path *p, uint64_t raw) {
   }
   p->at[p->n++] = raw;
   if (p->slots > 0)
-    __builtin_prefetch(&p->slot[home(p, tag_of(raw))], 1);
+    prefetch_write(&p->slot[home(p, tag_of(raw))]);
   return true;
 }
 

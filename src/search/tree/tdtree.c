@@ -25,6 +25,7 @@
 #include "search/tree/tdtree.h"
 
 #include "base/array.h"
+#include "base/prefetch.h"
 #include "store/room/save.h"
 
 enum {
@@ -142,7 +143,7 @@ static uint32_t take_node(struct tdtree *tree) {
   struct tdtree_group *group = tree->group;
   group->free &= group->free - 1;
   group->n_free--;
-  __builtin_prefetch(tdtree_at(tree, node) + 4, 1); /* likely one of the next */
+  prefetch_write(tdtree_at(tree, node) + 4); /* likely one of the next */
   return node;
 }
 
@@ -193,7 +194,7 @@ static inline bool unref(const struct tdtree *tree, uint32_t node) {
   if (--at->refs > 0)
     return false;
   if (at->pred != TDTREE_NONE)
-    __builtin_prefetch(tdtree_at(tree, at->pred), 1);
+    prefetch_write(tdtree_at(tree, at->pred));
   return true;
 }
 

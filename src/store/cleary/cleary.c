@@ -33,6 +33,8 @@
 #include "store/cleary/settle.h"
 #include "store/cleary/slots.h"
 
+#include "base/prefetch.h"
+
 #include <assert.h>
 
 uint64_t cleary_reserved(const struct cleary *set) {
@@ -104,7 +106,7 @@ static inline bool find(const struct cleary *set, struct cleary_key key,
 }
 
 void cleary_prefetch(const struct cleary *set, uint32_t order) {
-  __builtin_prefetch(slots_bucket(set, slots_home(set, order)));
+  prefetch_read(slots_bucket(set, slots_home(set, order)));
 }
 
 bool cleary_has(const struct cleary *set, struct cleary_key key) {

@@ -9,6 +9,7 @@
 
 #include "store/index/place.h"
 
+#include "base/prefetch.h"
 #include "base/sink.h"
 
 /* Functions that look at a whole bucket at once, for which the processor must have the
@@ -60,7 +61,7 @@ bool index_each(const struct index *, bool (*visit)(void *context, uint64_t id),
 
 /* Prefetches the bucket `reach` after the home. */
 static inline void index_prefetch_on(const struct index *index, uint64_t hash, uint32_t reach) {
-  __builtin_prefetch(index->bucket[index_home(index, index_top(hash)) + reach]);
+  prefetch_read(index->bucket[index_home(index, index_top(hash)) + reach]);
 }
 
 static inline void index_prefetch(const struct index *index, uint64_t hash) {

@@ -14,6 +14,7 @@
 #include "base/array.h"
 
 #include "base/bits.h"
+#include "base/prefetch.h"
 
 #include <string.h>
 
@@ -52,7 +53,7 @@ static void fill(struct nodes *t) {
   memset(t->slot, 0, t->slots * sizeof *t->slot);
   for (uint64_t id = 0; id < t->n; id++) {
     if (id + NODES_AHEAD < t->n)
-      __builtin_prefetch(t->slot + nodes_home(t, nodes_hash(t, t->key[id + NODES_AHEAD])), 1);
+      prefetch_write(t->slot + nodes_home(t, nodes_hash(t, t->key[id + NODES_AHEAD])));
     if (nodes_has(t, id))
       enter(t, nodes_hash(t, t->key[id]), id);
   }

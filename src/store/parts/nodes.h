@@ -9,6 +9,7 @@
 #define CAIRN_STORE_PARTS_NODES_H
 
 #include "base/budget.h"
+#include "base/prefetch.h"
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -64,7 +65,7 @@ static inline uint64_t nodes_home(const struct nodes *t, uint64_t hash) {
 
 static inline void nodes_prefetch(const struct nodes *t, uint64_t hash) {
   if (t->slots > 0)
-    __builtin_prefetch(t->slot + nodes_home(t, hash));
+    prefetch_read(t->slot + nodes_home(t, hash));
 }
 
 /* Asks for the key that a look-up will compare first. */
@@ -73,7 +74,7 @@ static inline void nodes_prefetch_key(const struct nodes *t, uint64_t hash) {
     return;
   uint32_t slot = t->slot[nodes_home(t, hash)];
   if (slot != 0)
-    __builtin_prefetch(t->key + (slot & ((UINT64_C(1) << t->id_bits) - 1)) - 1);
+    prefetch_read(t->key + (slot & ((UINT64_C(1) << t->id_bits) - 1)) - 1);
 }
 
 /* The number of a key, or NODES_NONE. */

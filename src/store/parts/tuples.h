@@ -11,6 +11,7 @@
 #define CAIRN_STORE_PARTS_TUPLES_H
 
 #include "base/budget.h"
+#include "base/prefetch.h"
 #include "base/sink.h"
 
 #include <stdbool.h>
@@ -95,8 +96,8 @@ static inline void tuples_prefetch(const struct tuples *t, uint64_t id) {
   if (!tuples_is_last(t, id))
     return;
   const uint8_t *at = tuples_place(t, id);
-  __builtin_prefetch(at);
-  __builtin_prefetch(at + t->last.bytes - 1);
+  prefetch_read(at);
+  prefetch_read(at + t->last.bytes - 1);
 }
 
 /* A tuple; the word after it is zero. */

@@ -9,6 +9,7 @@
 #include "store/values/line.h"
 
 #include "base/budget.h"
+#include "base/prefetch.h"
 #include "base/sink.h"
 
 enum {
@@ -86,7 +87,7 @@ static inline bool values_has(const struct values *set, uint64_t t) {
 }
 
 static inline void values_prefetch(const struct values *set, uint64_t t) {
-  __builtin_prefetch(set->lines + line_value(&set->layout, t).home * LINE);
+  prefetch_read(set->lines + line_value(&set->layout, t).home * LINE);
 }
 
 #endif
