@@ -29,7 +29,8 @@ are allowed, unless a rule about a further option applies.
 RULES = """
 ## Rules
 
-Each rule is stated for one example, and applies to all methods with the same traits.
+Each rule is stated for one example, and applies to all methods with the same traits. The numbers are those of
+`cairn --combinations`, and not all are used.
 """
 
 OPTIONS = {"order": "--order", "store": "--store", "reduction": "--reduce", "forgetting method": "--forget",

@@ -201,8 +201,12 @@ static const char *refusal(struct plan *p) {
   return NULL;
 }
 
-/* Where the user asks for a choice that these claims do not let a search make. */
+/* Where the user asks for a choice that the model or its claims do not let a search make. */
 static void warn_counted(const struct plan *p) {
+  if (p->loaded->names_choosing && p->loaded->language->traits & LANGUAGE_IS_PROGRAM)
+    fputs("warning: --reduce por has no effect on a model in C, which does not describe its "
+          "processes\n",
+          p->o->messages);
   for (uint32_t i = 0; i < p->n_tasks && p->loaded->names_choosing; i++) {
     const struct claim *claim = claim_of(p, &p->task[i]);
     if (claim != NULL && !claim->stutters && p->loaded->ts->shape->control != NULL)

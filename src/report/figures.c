@@ -84,7 +84,7 @@ static void print_kept(const struct search_figures *f, FILE *out) {
 /* What a search says that keeps a tree of open states, or forgets others. */
 static void print_forgotten(const struct search_figures *f, FILE *out) {
   if (f->peak.tree > 0) {
-    fprintf(out, "tree        at most %s state%s of which something is open",
+    fprintf(out, "tree        at most %s state%s, open or with open descendants",
             number_grouped(f->peak.tree).at, number_plural(f->peak.tree));
     if (f->peak.stack > 0)
       fprintf(out, "; at most %s level%s", number_grouped(f->peak.stack).at,
@@ -155,15 +155,16 @@ static void print_estimate(const struct outcome *run, FILE *out) {
     fprintf(out, "kept        %u bits of each state's hash\n", store->kept_bits);
   else
     print_factor(store, f->stored, out);
-  fprintf(out, "omitted     %s states expected to have wrongly counted as reached; none: ",
+  fprintf(out, "omitted     %s states expected, by hash collisions; probability of none: ",
           number_rough(f->expected_wrong_matches).at);
   print_percent(exp(-f->expected_wrong_matches), out);
   fputc('\n', out);
   fputs("coverage    ", out);
   print_percent(outcome_coverage(f->stored, f->expected_wrong_matches), out);
-  fputs(" of the states reached, as estimated; what follows an omitted one is unseen\n", out);
+  fputs(" of the states reached, estimated; states behind an omitted one are not counted\n",
+        out);
   if (store->wrong_chance > OUTCOME_ROUGH) {
-    fputs("too small   a new state would now wrongly count as reached with a chance of ", out);
+    fputs("too small   a new state would now be omitted with a probability of ", out);
     print_percent(store->wrong_chance, out);
     fputs(": the estimate is rough\n", out);
   }
@@ -184,7 +185,7 @@ static void print_runs(const struct outcome *run, FILE *out) {
   }
   fputs("all runs    ", out);
   print_percent(outcome_union_coverage(run), out);
-  fputs(" of what every run reached was stored by one at least, as estimated for independent "
+  fputs(" of the states reached were stored in at least one run, estimated for independent "
         "hashes\n",
         out);
 }

@@ -14,7 +14,7 @@
 
 const struct outfile_kind
     outfile_trail = {"a trail", {"cairn trail "}},
-    outfile_json = {"JSON of this program", {"{\n  \"format\": 1,\n  \"cairn\": "}},
+    outfile_json = {"JSON written by Cairn", {"{\n  \"format\": 1,\n  \"cairn\": "}},
     outfile_junit = {"a JUnit report of this program",
                      {"<?xml version=\"1.0\"?>\n<testsuites name=\"cairn\""}},
     outfile_graph = {"a graph", {"digraph ", "des ("}},

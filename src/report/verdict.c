@@ -215,12 +215,12 @@ static bool is_lossy(const struct search_figures *f) {
 
 static void say_missed(const struct outcome *run, FILE *out) {
   const struct search_figures *f = &run->result->figures;
-  fprintf(out, ", but states may have been missed: about %s wrongly counted as reached",
+  fprintf(out, ", but states may have been missed: about %s lost to hash collisions",
           number_rough(f->expected_wrong_matches).at);
   if (run->n_runs > 1)
-    fprintf(out, " in this one of %u runs", run->n_runs);
+    fprintf(out, " in the run shown, one of %u", run->n_runs);
   if (f->memory.store.wrong_chance > OUTCOME_ROUGH)
-    fputs(", a rough estimate, for the store is too small", out);
+    fputs(", a rough estimate because the store is too small", out);
 }
 
 static void say_unchecked(const struct outcome *run, FILE *out) {

@@ -214,8 +214,8 @@ const struct rule rules[] = {
      "use --forget cache, or --store {stores that forget}",
      "--forget in-degree --store comback", "--forget cache --store comback", false},
     {"forgetting, variants", forgets_in_variant,
-     "with --forget, --store {store} fires the events of the search tree, which shorten, "
-     "actions and backward do not apply to",
+     "with --forget, --store {store} reconstructs states along the search tree, so shorten, "
+     "actions and backward have no effect",
      "leave these words out", "--forget cache --store comback:shorten",
      "--forget cache --store comback", false},
     {"forgetting, progress", sweeps_without_progress,
@@ -416,9 +416,8 @@ const struct rule rules[] = {
      "leave out one of them", "--mpi --store compact --runs 2", "--store compact --runs 2",
      false},
     {"threads, model", threads_and_serial,
-     "{--threads|--mpi} needs a thread-safe model, which one with embedded C is not, and one "
-     "in C only "
-     "if it declares CAIRN_THREAD_SAFE",
+     "{--threads|--mpi} needs a thread-safe model: embedded C is not, and a model in C must "
+     "declare CAIRN_THREAD_SAFE",
      "{use --threads 1 or auto|leave out --mpi}", "--threads 2 --allow-c",
      "--threads auto --allow-c", false},
     {"threads, checks", threads_and_checks,
@@ -446,9 +445,8 @@ const struct rule rules[] = {
      "use --store {stores that split}, or {--threads 1|leave out --mpi}",
      "--threads 2 --store comback", "--threads 2 --store tree", false},
     {"threads, reduction", threads_and_leaning,
-     "--reduce {reduction} depends on how a state was reached, which {threads|ranks} do not "
-     "tell each "
-     "other",
+     "--reduce {reduction} depends on how a state was reached, which is not passed between "
+     "{threads|ranks}",
      "use --reduce por, or {--threads 1|leave out --mpi}", "--threads 2 --reduce edge-lean",
      "--threads 2 --reduce por", false},
     {"threads, forgetting", threads_and_forgets,

@@ -190,7 +190,7 @@ def check_before_in_interactive_runs(t):
     out = t.run("sim", "-i", "m.pml", give="1\nb\n1\nb\nq\n").stdout
     assert "256 events lead here, from 256 states, reachable or not" in out, out
     assert "1 event leads here, from 1 state, without those known to be unreachable" in out, out
-    assert "cannot compute predecessors for this model: models of this language only go forward" in \
+    assert "cannot compute predecessors for this model: its language has no backward steps" in \
         t.run("sim", "-i", Path(t.source).resolve() / "models/stack.c", give="b\nq\n").stdout
     assert "cannot compute predecessors for this model\n" in t.run("sim", "-i", "--ltl", "[]x<9", "m.dve", give="b\nq\n").stdout
     out = t.run("sim", "-i", Path(t.source).resolve() / "models/philosophers.pnml", give="1\nb\nq\n").stdout
@@ -266,7 +266,7 @@ def check_what_goes_backward(t):
     assert undone[1] == {"how": "by-trying", "states": 3} and undone[7]["how"] == "limited", undone
     t.file("last.pml", "active [2] proctype P() { _last != _pid }")
     for model, why in [("last.pml", "it is asked who moved last"),
-                       (Path(t.source).resolve() / "models/stack.c", "models of this language only go forward")]:
+                       (Path(t.source).resolve() / "models/stack.c", "its language has no backward steps")]:
         info = json.loads(t.run("info", "--backward", "--json", "-", model).stdout)
         assert info["backward"] == {"can": False, "only_without_claims": False, "why_not": why} and "undone" not in info["actions"][0], info["backward"]
         assert f"no: {why}\n" in t.run("info", "--backward", model).stdout
@@ -380,6 +380,12 @@ def check_labels_of_a_picture_are_short(t):
     assert all(len(line) < 20 for line in lines), lines
     t.file("m.dve", LOCKS)
     assert 's0 -> s1 [label="P: effect\\nx = x + 1;"]' in t.run("graph", "m.dve").stdout
+
+
+def check_por_on_a_model_in_c_warns(t):
+    model = Path(t.source).resolve() / "models/stack.c"
+    assert "--reduce por has no effect" in t.run("check", model, "--reduce", "por", status=1).stderr
+    assert "no effect" not in t.run("check", model, "--reduce", "auto", status=1).stderr
 
 
 if __name__ == "__main__":

@@ -23,7 +23,7 @@ def check_stores_that_may_miss(t):
         found = t.check("--invariant", "x != 1", *words, status=1)
         assert found["verdict"] == "violated" and found["error"]["length"] == 1
         assert t.run("trail", "m.dve", "m.trail").stdout.count("x") > 0
-        for phrase in ["states may have been missed", "omitted ", "coverage ", "is unseen"]:
+        for phrase in ["states may have been missed", "omitted ", "coverage ", "behind an omitted one"]:
             assert phrase in t.run("check", *words, status=3).stdout, phrase
     answer = t.check("--order", "dfs", "--store", "bitstate:1,64", "--runs", "5", "m.dve", status=3)
     runs = answer["estimate"]["runs"]

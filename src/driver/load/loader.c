@@ -380,8 +380,7 @@ void loaded_close_copy(struct loaded *l) {
 const char *loaded_why_forward(const struct loaded *l) {
   if (loaded_net(l) != NULL && net_why_forward(loaded_net(l)->net) != NULL)
     return net_why_forward(loaded_net(l)->net);
-  return l->native != NULL ? native_unable(l->native)
-                           : "models of this language only go forward";
+  return l->native != NULL ? native_unable(l->native) : "its language has no backward steps";
 }
 
 const struct net_model *loaded_net(const struct loaded *l) {

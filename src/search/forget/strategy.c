@@ -125,11 +125,9 @@ bool strategy_parse(struct strategy *s, const char *text, const char **why) {
     bool fine = parse_part(s, text, end);
     end += *end == '+';
     if (!fine || (end[-1] == '+' && (*end == '\0' || *end == ','))) {
-      *why = "a strategy is a list, joined by +, of in-degree, frequency, out-degree, near, "
-             "far, entry, stratified/PERIOD/OFFSET, share/N, age and random, all but random "
-             "turned "
-             "round by a - in front; each once, and only one of in-degree and frequency, near "
-             "and far, age and random";
+      *why = "a strategy is a list of criteria joined by +: in-degree or frequency, "
+             "out-degree, near or far, entry, stratified/PERIOD/OFFSET, share/N, and age or "
+             "random. Each may appear once, and a - in front reverses any but random";
       return false;
     }
   }
