@@ -80,8 +80,8 @@ def check_formula_is_read_as_by_spin(t):
     assert "errors: 0" in both_ways(t, "<> (!p && true)", "#define p x==2\nbyte x; init { x = 1 }\n")  # !x==2
     assert "errors: 1" in both_ways(t, "<> {x==1}", "byte x; init { x = 1 }\n")
     flags = "bool p = 1, q, r; init { skip }\n"
-    for formula, errors, warns in [("!([](q -> q && r))", 1, True), ("p || q && r", 0, True), ("(p || q && r)", 1, False),
-                                   ("q && r || p", 1, False)]:
+    for formula, errors, warns in [("!([](q -> q && r))", 1, True), ("p || q && r", 0, True),
+                                   ("(p || q && r)", 1, False), ("q && r || p", 1, False)]:
         said = both_ways(t, formula, flags)
         assert f"errors: {errors}" in said and ("left to right" in said) == warns, said
     for formula in ["", "(((p", "p) && q || r && s", "{p", "p ||" * 9000 + "q && r", "(<>" * 9000 + "p", "p" * 70000]:
@@ -100,7 +100,8 @@ def check_labels_of_a_trace(t):
 
 
 def check_unchecked_trace_is_always_reported(t):
-    model = "chan c = [1] of { bit }; chan d; init { d = c; progress: do :: c!1; c?_ od }\ntrace { do :: d!0; d?0 od }\n"
+    model = ("chan c = [1] of { bit }; chan d; init { d = c; progress: do :: c!1; c?_ od }\n"
+             "trace { do :: d!0; d?0 od }\n")
     for flags in [[], ["-noclaim"], ["-l"]]:
         said = verify(t, model, *flags)
         assert "cannot check trace" in said and CUT in said, said

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""`spin -a && cc && ./pan`, with and without -a, on random models with claims, accept labels and assertions: Spin against the link.
+"""`./pan` and `./pan -a` on random models with claims, accept labels and assertions: Spin against the link.
 
 Both must agree on whether there is an error, also with all of Cairn's reductions, and Cairn's trail must replay. The
 real pan runs without partial order reduction. Every process runs forever, since pan's treatment of runs that end has
@@ -79,7 +79,8 @@ def verdicts(text, claim, path, is_cairn):
         shell(f"{claim} && spin -a m.pml && {compiler} {'' if is_cairn else '-DNOREDUCE'} -o pan pan.c", folder, path)
         for flag in ["", "-a"]:
             found.append(has_error(shell(f"rm -f *.trail; ./pan {flag} -m1000000", folder, path)))
-            assert not is_cairn or found[-1] == ("trail ends after" in shell("spin -t m.pml", folder, path).stdout), text
+            if is_cairn:
+                assert found[-1] == ("trail ends after" in shell("spin -t m.pml", folder, path).stdout), text
         if is_cairn and "ltl p" in text:
             reduced = shell("cairn check m.pml --claim p+spin --reduce por:always,merge,dead", folder, path)
             assert reduced.returncode == found[-1], text
