@@ -224,10 +224,10 @@ struct ir_trace_edge {
 
 struct ir_trace {
   struct span span;
-  const char *message;    /* of its violation */
-  struct ir_variable *at; /* a global: where it is */
-  bool negated, has_accept_label, has_progress_label;
-  uint32_t over; /* its end: no edge leads on */
+  const char *message;            /* of its violation */
+  struct ir_variable *at;         /* a global: where it is */
+  bool negated, has_accept_label; /* such labels have no effect */
+  uint32_t over;                  /* its end: no edge leads on */
   uint32_t n_edges;
   const struct ir_trace_edge *edge; /* by `from` */
   uint32_t n_channels;              /* numbers below this one are in `watched` */

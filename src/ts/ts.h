@@ -215,7 +215,7 @@ struct ts_notes {
   uint32_t
       claim_start;    /* the change that a claim makes to the initial state, plus 1; 0: none */
   uint32_t n_asserts; /* assertions in the text */
-  bool has_accepting, has_progress; /* labels, in processes or the trace */
+  bool has_accepting, has_progress; /* labels, in processes of the system */
   uint32_t n_places;                /* of control, in statements */
   uint32_t n_statements, n_prints, n_channels, n_symbols;
   const struct ts_statement *statement; /* for ts_batch.reached */

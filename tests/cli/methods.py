@@ -51,7 +51,7 @@ def check_stores_that_may_miss(t):
                  for i in range(4))
     t.file("many.dve", " ".join(processes) + " system async;")
     said = t.run("check", "--store", "bitstate:3,512", "-q", "many.dve", status=3).stdout
-    assert "a rough estimate, for the store is too small" in said, said
+    assert "a rough estimate because the store is too small" in said, said
     # A limit of depth: only breadth-first search has seen all within it, if its store is exact and nothing is put off.
     for words, claimed in [([], "no error in the 126 states within it\n"), (["--order", "dfs"], "there may be others"),
                            (["--reduce", "por"], "there may be others"),

@@ -53,6 +53,7 @@ def check_constants_in_formulas_are_propositions(t):
     model = "#define N 1\nbyte x; init { x = 1; x = 2; assert(0) }\nltl p { %s }\n"
     assert "errors: 1" in verify(t, model % "<> (x == 1) && [] (N == 1)")
     assert "errors: 0" in verify(t, model % "<> (N == 1)")
+    assert "errors: 0" in verify(t, model % (" && ".join(f"(N > 5 -> [] (x < {k}))" for k in range(33))))
 
 
 def check_finite_violations_need_no_cycle_search(t):
@@ -78,6 +79,8 @@ def check_formula_is_read_as_by_spin(t):
     assert "errors: 0" in both_ways(t, "<> !p", "#define p x<2\nbyte x; init { x = 1 }\n")
     assert "errors: 0" in both_ways(t, "p && q", "#define p x==0 || x==1\n#define q x==1\nbyte x; init { skip }\n")
     assert "errors: 0" in both_ways(t, "<> (!p && true)", "#define p x==2\nbyte x; init { x = 1 }\n")  # !x==2
+    for formula in ["<> (c_expr { now.x == 2 } && !p)", r"<> (true /\ !p)"]:
+        assert "errors: 1" in both_ways(t, formula, "#define p x==1\nbyte x = 1; init { x = 2 }\n")
     assert "errors: 1" in both_ways(t, "<> {x==1}", "byte x; init { x = 1 }\n")
     flags = "bool p = 1, q, r; init { skip }\n"
     for formula, errors, warns in [("!([](q -> q && r))", 1, True), ("p || q && r", 0, True),
@@ -90,13 +93,13 @@ def check_formula_is_read_as_by_spin(t):
 
 def check_labels_of_a_trace(t):
     model = "chan c = [1] of { bit }; init { do :: c!1; c?_ od }\ntrace { %s: do :: c!1; c?1 od }\n"
-    assert "pan:1: acceptance cycle" in verify(t, model % "accept", "-a")
-    assert "START OF CYCLE" in t.run("spin", "-t", "m.pml").stdout
-    assert "labels 'accept'" in t.run("check", "m.pml").stdout
-    t.run("check", "m.pml", "--property", "acceptance", "--reduce", "por:always,merge,dead", status=1)
-    assert "pan:1: acceptance cycle" in verify(t, model % "accept" + "never { false }\n", "-noclaim", "-a")
-    assert "errors: 0" in verify(t, model % "progress", "-l")
-    assert "pan:1: non-progress cycle" in verify(t, model % "other", "-l")
+    said = verify(t, model % "accept", "-a")
+    assert "cannot check accept labels in a trace" in said and CUT in said, said
+    assert "labels in a trace have no effect" in t.run("check", "m.pml").stderr
+    assert "pan:1: non-progress cycle" in verify(t, model % "progress", "-l")
+    both = "chan c = [1] of { bit }; init { c!0; accept: do :: c?_ :: c!1 od }\ntrace { c!1 }\nnever { false }\n"
+    assert "pan:1: event_trace error" in verify(t, both, "-noclaim", "-a")
+    assert "trail ends" in t.run("spin", "-t", "m.pml").stdout
 
 
 def check_unchecked_trace_is_always_reported(t):

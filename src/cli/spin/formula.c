@@ -43,6 +43,15 @@ static int precedence(struct ltl_token t) {
   return t.op == LTL_AND ? 3 : t.op == LTL_OR ? 2 : 1;
 }
 
+/* True of c_expr, and of an operator that is not also one of Promela's expressions. */
+static bool makes_formula(const struct source *source, struct ltl_token t) {
+  if (t.kind == LTL_T_BINARY)
+    return !ltl_token_spells(source, t, "&&") && !ltl_token_spells(source, t, "||");
+  if (t.kind == LTL_T_NOT)
+    return !ltl_token_spells(source, t, "!");
+  return t.kind == LTL_T_UNARY || ltl_token_spells(source, t, "c_expr");
+}
+
 struct group {
   struct ltl_token end;
   uint32_t n_operators;       /* Boolean ones, outside inner groups */
@@ -58,8 +67,7 @@ static struct group scan(const struct source *source, uint32_t from) {
     if (g.end.kind == LTL_T_END || (closes(g.end) && depth == 0))
       return g;
     depth += (uint32_t)(opens(g.end) - closes(g.end));
-    g.is_formula |=
-        g.end.kind == LTL_T_UNARY || (g.end.kind == LTL_T_BINARY && precedence(g.end) < 2);
+    g.is_formula |= makes_formula(source, g.end);
     g.has_logic |= g.end.kind == LTL_T_NOT || precedence(g.end) >= 2;
     if (depth == 0 && precedence(g.end) > 0) {
       g.n_operators++;

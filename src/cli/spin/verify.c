@@ -23,7 +23,7 @@ struct verification {
   /* Of the model. */
   bool has_claims, has_trace, has_accept_labels, claim_has_cycles, writes_trails;
   bool any_accepts; /* some process or claim has accept labels in pan */
-  bool claim_is_formula;
+  bool claim_is_formula, trace_accepts;
 };
 
 /* ---- what to search for ----------------------------------------------------------------- */
@@ -96,6 +96,7 @@ static bool read_model(struct verification *v) {
   if (fine) {
     const struct ir_embedded *c = l.model->embedded;
     v->has_trace = l.model->trace != NULL;
+    v->trace_accepts = v->has_trace && l.model->trace->has_accept_label;
     v->writes_trails = c != NULL && (c->uses & IR_PUTRAIL);
     for (; c == NULL && s->c_macros.n > 0; s->c_macros.n--) {
       fputs("warning: ", stderr);
@@ -127,7 +128,7 @@ static bool choose_cycles(struct verification *v) {
   const struct spin *s = v->s;
   const bool is_implied = !spin_has(s, SPIN_PAN) && !spin_has(s, SPIN_SAFETY) &&
                           !spin_has(s, SPIN_BFS) && !spin_has(s, SPIN_NO_CLAIM) &&
-                          (v->search.claim != NULL || v->has_accept_labels);
+                          (v->search.claim != NULL || v->has_accept_labels || v->trace_accepts);
   v->search.progress = spin_has(s, SPIN_PROGRESS);
   v->search.acceptance = !spin_has(s, SPIN_NP) && (spin_has(s, SPIN_ACCEPTANCE) || is_implied);
   v->search.skips_ends = v->search.acceptance && v->any_accepts;
@@ -138,6 +139,10 @@ static bool choose_cycles(struct verification *v) {
     puts("warning: -a is disabled by -DNP, ignored");
   if (spin_has(s, SPIN_NP) && !v->search.progress)
     puts("warning: non-progress claim requires -l flag to fully verify");
+  if (v->trace_accepts && v->search.acceptance) {
+    puts("warning: Cairn cannot check accept labels in a trace");
+    v->search.leaves_out = true;
+  }
   if (v->claim_has_cycles && !v->search.acceptance)
     puts("warning: never claim + accept labels requires -a flag to fully verify");
   return true;
@@ -154,7 +159,7 @@ static void add_property(struct verification *v, struct spin_words *words) {
     spin_add(s, words, "--claim=%s%s", v->search.claim,
              v->claim_is_formula ? CLAIM_AS_SPIN : "");
   else if (of_labels)
-    spin_add(s, words, "--claim=acceptance");
+    spin_add(s, words, v->has_trace ? "--claim=acceptance" : "--claim=none");
   else if (v->has_claims && !v->has_trace && spin_has(s, SPIN_NO_CLAIM))
     spin_add(s, words, "--claim=none");
   else if (spin_has(s, SPIN_NO_CLAIM) && !is_np)

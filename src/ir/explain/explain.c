@@ -181,8 +181,6 @@ static void count_checks(const struct ir_model *m, struct ts_notes *notes) {
       notes->has_progress |= (p->location[k].flags & IR_PROGRESS) != 0;
     }
   }
-  notes->has_accepting |= m->trace != NULL && m->trace->has_accept_label;
-  notes->has_progress |= m->trace != NULL && m->trace->has_progress_label;
   notes->unasked = m->unasked.at;
   notes->n_unasked = m->unasked.n;
   notes->claim_start = m->claim_start;

@@ -22,9 +22,7 @@
  *  EQUIVALENT   a, b    <-> equivalent
  *  UNTIL        a, b    U   until stronguntil
  *  WEAK_UNTIL   a, b    W   weakuntil
- *  RELEASE      a, b    V   release *//* The longest formula. Groups are looked through once at each level. */
-#define LTL_BYTES 65536u
-
+ *  RELEASE      a, b    V   release */
 enum ltl_op {
   LTL_TRUE,
   LTL_FALSE,
@@ -56,6 +54,8 @@ struct ltl_node {
 
 /* No node is higher, so that passes may recurse. */
 #define LTL_HEIGHT 1000u
+/* The longest formula. Groups are looked through once at each level. */
+#define LTL_BYTES  65536u
 
 struct ltl_formula {
   const struct ltl_node *root;

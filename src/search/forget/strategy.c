@@ -125,9 +125,10 @@ bool strategy_parse(struct strategy *s, const char *text, const char **why) {
     bool fine = parse_part(s, text, end);
     end += *end == '+';
     if (!fine || (end[-1] == '+' && (*end == '\0' || *end == ','))) {
-      *why = "a strategy is a list of criteria joined by +: in-degree or frequency, "
-             "out-degree, near or far, entry, stratified/PERIOD/OFFSET, share/N, and age or "
-             "random. Each may appear once, and a - in front reverses any but random";
+      *why = "a strategy is a list of criteria joined by +: in-degree, frequency, out-degree, "
+             "near, far, entry, stratified/PERIOD/OFFSET, share/N, age and random. A - in "
+             "front reverses any but random. Use each once, and only one of in-degree and "
+             "frequency, of near and far, and of age and random";
       return false;
     }
   }

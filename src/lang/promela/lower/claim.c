@@ -381,7 +381,8 @@ static void add_as_spin(struct promela_lower *l, const struct language_options *
   struct claim claim;
   if (o->n_claims == 0 || !is_chosen(o, name))
     return;
-  const bool fits = lower_formula(l, formula, true, &claim, &why);
+  const bool fits = lower_formula(l, formula, true, &claim, &why) ||
+                    lower_formula(l, formula, false, &claim, &why);
   claim.name = name;
   claim.alias = NULL;
   claim.general = NULL;
@@ -389,6 +390,8 @@ static void add_as_spin(struct promela_lower *l, const struct language_options *
     fail_early(l->arena, &claim);
   if (fits)
     why = lower_has_accept_labels(l) ? lower_join_accept_labels(l, &claim) : NULL;
+  if (why != NULL)
+    claim.what = arena_printf(l->arena, "ltl %s", name);
   add(l, &claim, why);
 }
 

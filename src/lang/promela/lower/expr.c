@@ -428,7 +428,7 @@ static struct ir_expr *lower_kind(struct promela_lower *l, const struct promela_
   case PROMELA_TIMEOUT:
     return lower_new(l, l->process == NULL ? IR_STUCK : IR_TIMEOUT, e->span);
   case PROMELA_NP:
-    return lower_nonprogress(l, e->span);
+    return lower_new(l, IR_NONPROGRESS, e->span);
   case PROMELA_NEG:
   case PROMELA_CPL:
   case PROMELA_NOT:

@@ -1,10 +1,8 @@
-/* labels.c - the claims that the accept and progress labels of processes and of a trace make.
+/* labels.c - the claims that the accept and progress labels of processes make.
  */
 #include "lang/promela/lower/lower.h"
 
-bool lower_has_accept_labels(struct promela_lower *l) {
-  if (lower_trace_is_at(l, IR_ACCEPTING) != NULL)
-    return true;
+bool lower_has_accept_labels(const struct promela_lower *l) {
   for (uint32_t i = 0; i < l->model->proctypes.n; i++)
     for (uint32_t k = 0; l->frame[i].process != NULL && k < l->frame[i].process->n_locations;
          k++)
@@ -14,9 +12,7 @@ bool lower_has_accept_labels(struct promela_lower *l) {
 }
 
 struct ir_expr *lower_accepted(struct promela_lower *l) {
-  struct ir_expr *process = lower_new(l, IR_ACCEPTED, (struct span){l->model->source, 0, 0});
-  struct ir_expr *trace = lower_trace_is_at(l, IR_ACCEPTING);
-  return trace == NULL ? process : lower_binary(l, IR_OR, process, trace);
+  return lower_new(l, IR_ACCEPTED, (struct span){l->model->source, 0, 0});
 }
 
 /* Spin's: do :: true :: np_ -> break od; accept: do :: np_ od */
@@ -25,7 +21,7 @@ void lower_progress_claim(struct promela_lower *l) {
   static const struct claim_edge edge[] = {
       {0, 0, 0, &cube[0], 1, 0, 0}, {0, 1, 0, &cube[1], 1, 0, 0}, {1, 1, 1, &cube[1], 1, 0, 0}};
   static const uint32_t first[] = {0, 2, 3};
-  struct ir_expr *np = lower_nonprogress(l, (struct span){l->model->source, 0, 0});
+  struct ir_expr *np = lower_new(l, IR_NONPROGRESS, (struct span){l->model->source, 0, 0});
   const uint32_t atom = ir_add_atom(&l->ir, "np_", (struct span){0}, np);
   *ARENA_PUSH(l->arena, &l->ir.claims) = (struct claim){.kind = CLAIM_PROGRESS,
                                                         .stutters = true,

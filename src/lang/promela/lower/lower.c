@@ -133,7 +133,8 @@ static void lower_unchecked(struct promela_lower *l) {
 static bool has_claim(const struct promela_model *model, const struct language_options *o) {
   bool asked = o->n_formulas > 0 || o->progress, declared = model->formulas.n > 0;
   for (uint32_t i = 0; i < o->n_claims; i++)
-    asked |= strcmp(o->claim[i], "none") != 0 && strcmp(o->claim[i], "acceptance") != 0;
+    asked |= strcmp(o->claim[i], "none") != 0 &&
+             (!o->acceptance || strcmp(o->claim[i], "acceptance") != 0);
   for (uint32_t i = 0; i < model->proctypes.n; i++)
     declared |= model->proctypes.at[i]->kind == PROMELA_NEVER;
   return asked || (declared && o->n_claims == 0);

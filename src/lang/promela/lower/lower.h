@@ -66,7 +66,6 @@ struct promela_lower {
   bool initialising;   /* globals stand for their initial values */
   bool has_failed;
   bool unrevised;                  /* see language_options */
-  const struct flow *trace_flow;   /* of ir.trace */
   bool has_claim;                  /* some search may run a claim */
   struct ir_variable *claim_count; /* see lower_claim_count(); NULL: not needed so far */
 };
@@ -160,11 +159,6 @@ struct ir_expr *lower_zero_unless_alive(struct promela_lower *, const struct pro
  * claims are not counted. */
 struct ir_variable *lower_claim_count(struct promela_lower *, struct span);
 
-/* The condition that the trace is at a label with this flag; NULL if it has none. */
-struct ir_expr *lower_trace_is_at(struct promela_lower *, unsigned flag);
-/* np_: neither a process nor the trace is at a progress label. */
-struct ir_expr *lower_nonprogress(struct promela_lower *, struct span);
-
 /* ---- claim_names.c ---- */
 
 /* Gives the unnamed formulas their final names and aliases. */
@@ -240,8 +234,8 @@ bool lower_atom_of(struct promela_lower *, const char *text, struct ir_expr *, u
 
 /* ---- labels.c ---- */
 
-bool lower_has_accept_labels(struct promela_lower *);
-/* The condition that a process or the trace is at an accept label. */
+bool lower_has_accept_labels(const struct promela_lower *);
+/* The condition that some process is at an accept label. */
 struct ir_expr *lower_accepted(struct promela_lower *);
 /* Makes the claim that lower_formula() made last accept at accept labels too, as a never claim
  * does. Returns why that is not possible, or NULL. */

@@ -1,4 +1,4 @@
-/* remote.c - expressions about other processes: P[1]@label, P[1]:x, _nr_pr, np_.
+/* remote.c - expressions that depend on which processes are alive: P[1]@label, P[1]:x, _nr_pr.
  *
  * What is asked of a process that does not exist is false, or 0. A formula that counts from
  * the wrong number is then true of every run; so it is said where the number can never be one
@@ -101,24 +101,4 @@ struct ir_variable *lower_claim_count(struct promela_lower *l, struct span span)
   else if (l->claim_count == NULL && lower_revised(l))
     add_claim_count(l, span);
   return l->claim_count;
-}
-
-struct ir_expr *lower_trace_is_at(struct promela_lower *l, unsigned flag) {
-  const struct ir_trace *trace = l->ir.trace;
-  struct ir_expr *any = NULL;
-  for (uint32_t i = 0; trace != NULL && i < l->trace_flow->n_locations; i++) {
-    if ((l->trace_flow->location[i]->marks & flag) == 0 || !lower_revised(l))
-      continue;
-    struct ir_expr *at = lower_new(l, IR_VARIABLE, trace->span);
-    at->variable = trace->at;
-    at = lower_binary(l, IR_EQ, at, lower_constant(l, (int32_t)i, trace->span));
-    any = any == NULL ? at : lower_binary(l, IR_OR, any, at);
-  }
-  return any;
-}
-
-struct ir_expr *lower_nonprogress(struct promela_lower *l, struct span span) {
-  struct ir_expr *none = lower_new(l, IR_NONPROGRESS, span),
-                 *trace = lower_trace_is_at(l, IR_PROGRESS);
-  return trace == NULL ? none : lower_binary(l, IR_AND, none, lower_unary(l, IR_NOT, trace));
 }

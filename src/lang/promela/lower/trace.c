@@ -151,12 +151,13 @@ static const char *make(struct promela_lower *l, struct lower_frame *frame) {
                         .edge = t.edges.at,
                         .n_channels = t.n_channels,
                         .watched = t.watched};
-  for (uint32_t i = 0; i < f->n_locations; i++) {
-    trace->has_accept_label |= (f->location[i]->marks & IR_ACCEPTING) != 0;
-    trace->has_progress_label |= (f->location[i]->marks & IR_PROGRESS) != 0;
-  }
+  unsigned labels = 0;
+  for (uint32_t i = 0; i < f->n_locations; i++)
+    labels |= f->location[i]->marks & (IR_ACCEPTING | IR_PROGRESS);
+  if (labels != 0)
+    diag_warning(l->diag, trace->span, "accept and progress labels in a trace have no effect");
+  trace->has_accept_label = (labels & IR_ACCEPTING) != 0;
   l->ir.trace = trace;
-  l->trace_flow = f;
   return NULL;
 }
 

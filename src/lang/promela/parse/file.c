@@ -273,7 +273,7 @@ static void check_implication(struct promela_parser *p, const struct promela_exp
   const bool in_signs = e->a->span.source->text[e->a->span.begin] == '[';
   const char *always = in_signs ? "[]" : "always", *implies = in_signs ? "->" : "implies";
   diag_add(p->diag, DIAG_WARNING, e->span,
-           "'%s' binds stronger than '%s': only what is left of '%s' has to hold always",
+           "'%s' binds more tightly than '%s', so it applies only to the left side of '%s'",
            always, implies, implies);
   diag_hint(p->diag, "if the implication is meant to hold always, write %s (p %s q)", always,
             implies);
