@@ -321,12 +321,13 @@ static void test_guarded_side_by_side(void **state) {
   static const char good[] = C_MODEL(""),
                     crash[] = C_MODEL("if (next.x % 5 == 4) *nowhere = 1;"),
                     stuck[] = C_MODEL("while (s.x == 2999) nowhere = 0;");
+  /* The counts agree only if each stuck model reaches its loop before the deadline. */
   enum { GUARDED = 6 };
   struct task alone[GUARDED] = {{"c", good, {{"compiler", "tcc"}}, {0}},
                                 {"c", crash, {{"compiler", "tcc"}, {"keep-going", NULL}}, {0}},
-                                {"c", stuck, {{"compiler", "tcc"}, {"time", "1"}}, {0}},
+                                {"c", stuck, {{"compiler", "tcc"}, {"time", "3"}}, {0}},
                                 {"c", crash, {{"order", "dfs"}, {"keep-going", NULL}}, {0}},
-                                {"c", stuck, {{"compiler", "tcc"}, {"time", "0.1"}}, {0}},
+                                {"c", stuck, {{"compiler", "tcc"}, {"time", "2"}}, {0}},
                                 {"c", good, {{"store", "tree"}}, {0}}};
   struct task beside[GUARDED];
   pthread_t thread[GUARDED];
