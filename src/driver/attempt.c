@@ -21,6 +21,7 @@ static void set_options(struct attempt *a) {
   a->outcome.ends_are_errors = search->deadlock_is_error;
   search->keep_going = options_keep_going(a->plan->o);
   search->max_errors = v[OPTION_MAX_ERRORS].number;
+  search->reduce.check = a->system.por;
   search->parents = !v[OPTION_NO_PARENTS].given;
   search->limit.states = v[OPTION_MAX_STATES].number;
   search->limit.depth = v[OPTION_MAX_DEPTH].number;
@@ -218,8 +219,9 @@ void attempt_judge(struct attempt *a) {
   outcome->reason = judge_endless(l, outcome);
   if (outcome->reason == NULL)
     outcome->reason = judge_fairness(l, a->system.base, outcome);
-  system_judge(&a->system, plan->o, &outcome->reason);
+  system_judge(&a->system, plan->o, outcome);
   system_unwrap(&a->system);
+  a->search.reduce.check = NULL;
   if (a->result.verdict == SEARCH_VERIFIED && outcome->reason == NULL)
     outcome->reason = plan_omission(plan);
   queries_answer(&plan->queries, l, outcome, !a->flaws.has_found);

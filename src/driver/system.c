@@ -1,8 +1,10 @@
 /* system.c - the product and the decorators around a model. See system.h. */
 #include "driver/system.h"
 
+#include "report/outcome.h"
 #include "ts/check/diamond.h"
 #include "ts/check/merge_dead.h"
+#include "ts/check/por_check.h"
 #include "ts/check/self_check.h"
 #include "ts/product/product.h"
 #include "ts/unmatched.h"
@@ -19,15 +21,20 @@ bool system_wrap(struct system *s, const struct loaded *l) {
   const struct options *o = l->o;
   if (o->value[OPTION_SELF_CHECK].given)
     s->ts = s->checker = ts_check_open(s->ts, l->budget);
-  if (s->ts != NULL && o->value[OPTION_CHECK].given &&
-      o->value[OPTION_CHECK].number == OPTIONS_INDEPENDENCE)
+  if (s->ts != NULL && options_checks(o, OPTIONS_INDEPENDENCE))
     s->ts = s->diamond = ts_diamond_open(s->ts, l->budget);
   if (s->ts != NULL && s->ts->shape->facts != NULL)
     s->ts = s->facts = ts_facts_open(s->ts, l->budget);
+  if (s->ts != NULL && options_checks(o, OPTIONS_POR)) {
+    s->por = por_check_open(s->base, l->budget);
+    return s->por != NULL;
+  }
   return s->ts != NULL;
 }
 
 void system_unwrap(struct system *s) {
+  por_check_close(s->por);
+  s->por = NULL;
   ts_facts_close(s->facts);
   ts_diamond_close(s->diamond);
   if (s->checker != NULL)
@@ -64,8 +71,57 @@ static uint64_t judge_reductions(const struct system *s, const struct options *o
   return ts_facts_untested(s->facts);
 }
 
-/* What the decorators found, and what they had no memory for. */
-void system_judge(const struct system *s, const struct options *o, const char **doubt) {
+/* True if the search ended with a proviso that it had yet to enforce: partitions confirm
+ * reduced sets some rounds later, and a forgotten state may be waiting for another expansion.
+ */
+static bool has_pending_proviso(const struct system *s, const struct outcome *outcome) {
+  const struct search_options *search = outcome->search;
+  const struct search_result *result = outcome->result;
+  const bool ended_early = result->limit != SEARCH_NO_LIMIT ||
+                           (result->error.kind != SEARCH_NO_ERROR && !search->keep_going);
+  return ended_early && s->product == NULL &&
+         (search->parallel.partitions > 0 || search->forget.kind != NULL);
+}
+
+static void print_por_note(FILE *out, const struct por_check_report *report,
+                           const struct outcome *outcome, bool has_proviso) {
+  if (report->sets == 0) {
+    fprintf(out, "note: --check por had nothing to test: %s\n",
+            outcome->result->figures.choice.is_used
+                ? "every state was fully expanded"
+                : "partial order reduction does not apply to this search");
+    return;
+  }
+  fprintf(out, "note: %llu reduced sets are persistent and invisible in %llu states",
+          (unsigned long long)report->sets, (unsigned long long)report->outside);
+  if (report->bounded > 0)
+    fprintf(out, " (for %llu of them, not all states were tried)",
+            (unsigned long long)report->bounded);
+  fputs(has_proviso ? ", and the proviso holds\n"
+                    : "; the proviso was not tested, because the search ended early\n",
+        out);
+}
+
+/* Completes --check por. True if it lacked memory for some test. */
+static bool judge_por(const struct system *s, const struct options *o,
+                      struct outcome *outcome) {
+  if (s->por == NULL)
+    return false;
+  const bool has_proviso = !has_pending_proviso(s, outcome);
+  if (has_proviso)
+    por_check_proviso(s->por);
+  const struct por_check_report report = por_check_report(s->por);
+  if (report.complaint != NULL) {
+    fprintf(o->messages, "internal error: %s\n", report.complaint);
+    outcome->reason = "partial order reduction breaks a condition of its proof";
+  } else if (!report.lacked_memory && !o->value[OPTION_QUIET].given) {
+    print_por_note(o->messages, &report, outcome, has_proviso);
+  }
+  return report.lacked_memory;
+}
+
+void system_judge(const struct system *s, const struct options *o, struct outcome *outcome) {
+  const char **doubt = &outcome->reason;
   if (s->ts->remembers != NULL && unmatched_is_spent(s->ts->remembers))
     *doubt = "memory ran out for what c_track keeps of each state";
   uint64_t untested = s->checker == NULL ? 0 : ts_check_untested(s->checker);
@@ -84,6 +140,7 @@ void system_judge(const struct system *s, const struct options *o, const char **
             (unsigned long long)ts_diamond_pairs(s->diamond));
   }
   untested += judge_reductions(s, o, doubt);
+  untested += judge_por(s, o, outcome);
   if (untested > 0 && *doubt == NULL)
     *doubt = "memory ran out while facts about the model were tested: not all were";
 }

@@ -5,22 +5,25 @@
 
 #include "driver/load/loader.h"
 
+struct outcome;
+
 struct system {
-  struct ts *base;    /* the model, or its product with the claim */
-  struct ts *product; /* the latter, or NULL */
-  struct ts *ts;      /* what is searched: the base, or the outermost decorator */
-  struct ts *checker; /* NULL without --self-check */
-  struct ts *diamond; /* NULL without --check independence */
-  struct ts *facts;   /* NULL without --check merge or dead */
+  struct ts *base;       /* the model, or its product with the claim */
+  struct ts *product;    /* the latter, or NULL */
+  struct ts *ts;         /* what is searched: the base, or the outermost decorator */
+  struct ts *checker;    /* NULL without --self-check */
+  struct ts *diamond;    /* NULL without --check independence */
+  struct ts *facts;      /* NULL without --check merge or dead */
+  struct por_check *por; /* NULL without --check por */
 };
 
 /* Opens the base; the claim may be NULL. Returns why that failed, or NULL. */
 const char *system_open(struct system *, const struct loaded *, const struct claim *);
 /* Adds the decorators that the options name. False if memory ran out. */
 bool system_wrap(struct system *, const struct loaded *);
-/* After the search: prints what the decorators found, and sets *doubt if that spoils the
- * verdict. */
-void system_judge(const struct system *, const struct options *, const char **doubt);
+/* After the search: prints what the self-checks found, and sets outcome.reason if that spoils
+ * the verdict. */
+void system_judge(const struct system *, const struct options *, struct outcome *);
 /* Closes the decorators. */
 void system_unwrap(struct system *);
 /* May be called twice. */

@@ -32,7 +32,7 @@ enum option {
 
 /* Choices of CHOICE options, and bits of CHOICES options, in their order. */
 enum options_plan { OPTIONS_PLAN_AUTO, OPTIONS_PLAN_NONE };
-enum options_check { OPTIONS_INDEPENDENCE, OPTIONS_MERGE, OPTIONS_DEAD };
+enum options_check { OPTIONS_INDEPENDENCE, OPTIONS_MERGE, OPTIONS_DEAD, OPTIONS_POR };
 enum options_shell { OPTIONS_BASH, OPTIONS_ZSH, OPTIONS_FISH };
 enum options_diagnostics {
   OPTIONS_DIAGNOSTICS_TEXT,
@@ -175,6 +175,11 @@ const struct command_entry *options_command(enum command);
 /* Notes what is wrong, unless something is already. Always false. */
 bool options_wrong(struct options *, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
+
+/* True if --check names this test. */
+static inline bool options_checks(const struct options *o, enum options_check check) {
+  return o->value[OPTION_CHECK].given && o->value[OPTION_CHECK].number == check;
+}
 
 static inline bool options_keep_going(const struct options *o) {
   return o->value[OPTION_KEEP_GOING].given || o->value[OPTION_MAX_ERRORS].given ||

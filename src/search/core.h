@@ -214,6 +214,13 @@ static inline void worker_count_choice(struct worker *w, uint32_t how, uint32_t 
     choice->refused += how == CHOOSE_REST;
   worth_turn(&w->reducer.worth, how < CHOOSE_LEFT, events);
 }
+/* Reports the expansion of a state, with the rows from `from` on, to --check por. */
+void worker_report_choice(struct worker *, const struct open *, uint32_t from);
+static inline void worker_check_choice(struct worker *w, const struct open *open,
+                                       uint32_t from) {
+  if (__builtin_expect(w->search->options->reduce.check != NULL, 0))
+    worker_report_choice(w, open, from);
+}
 /* Rows [from, to) were answered: those that are new are known to be reached. */
 void worker_see_reached(struct worker *, const struct rows *, uint32_t from, uint32_t to);
 /* For the queue proviso of a partition: the mark of a stored state; and marking a state that

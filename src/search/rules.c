@@ -132,7 +132,7 @@ static bool saves_runs(const struct rules_case *c) {
 }
 
 static bool saves_checks(const struct rules_case *c) {
-  return (c->asked & RULES_CHECKPOINT) && (c->asked & RULES_CHECKED);
+  return (c->asked & RULES_CHECKPOINT) && (c->asked & (RULES_CHECKED | RULES_CHECKS_POR));
 }
 
 static bool saves_formulas(const struct rules_case *c) {

@@ -33,7 +33,8 @@ enum rules_asked {
   RULES_RANKS = 524288,    /* the partitions are the ranks of --mpi, */
   RULES_THREADS = 1048576, /* and several threads are asked for */
   RULES_EACH_ERROR = 2097152, /* errors are numbered as they are found */
-  RULES_COMPONENTS = 4194304  /* the terminal components of the state space are analysed */
+  RULES_COMPONENTS = 4194304, /* the terminal components of the state space are analysed */
+  RULES_CHECKS_POR = 8388608  /* --check por */
 };
 
 #endif

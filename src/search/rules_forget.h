@@ -43,7 +43,7 @@ static inline bool pilots_and_saves(const struct rules_case *c) {
 }
 
 static inline bool pilots_and_checks(const struct rules_case *c) {
-  return (c->asked & RULES_PILOT) && (c->asked & RULES_CHECKED);
+  return (c->asked & RULES_PILOT) && (c->asked & (RULES_CHECKED | RULES_CHECKS_POR));
 }
 
 static inline bool undoes_forward(const struct rules_case *c) {

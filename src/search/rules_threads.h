@@ -26,7 +26,9 @@ static inline bool threads_and_serial(const struct rules_case *c) {
 }
 
 static inline bool threads_and_checks(const struct rules_case *c) {
-  return has_threads(c) && (c->asked & (RULES_CHECKED | RULES_EACH_ERROR));
+  const unsigned serial = RULES_CHECKED | RULES_EACH_ERROR |
+                          (c->asked & (RULES_RANKS | RULES_SWARM) ? RULES_CHECKS_POR : 0u);
+  return has_threads(c) && (c->asked & serial);
 }
 
 static inline bool threads_and_fairness(const struct rules_case *c) {

@@ -61,6 +61,7 @@ struct curve;
 struct forget_kind;
 struct frontier_kind;
 struct measure;
+struct por_check;
 struct reduction_kind;
 struct search_figures;
 struct strategy;
@@ -115,6 +116,7 @@ struct search_reduce_options {
   unsigned without;            /* grades that are not used, 1 << enum search_grade */
   uint64_t judge_at; /* for tests: one that chooses is judged after that many states; 0: when it
                       * is time */
+  struct por_check *check; /* receives each expansion (ts/check/por_check.h); or NULL */
 };
 
 #define SEARCH_FEW_VISITS 10000u

@@ -117,8 +117,10 @@ static bool fire_state(struct worker *w, struct open *open) {
   }
   if (serves)
     search_serve_requests(w->search, open);
-  if (w->reducer.chooses && begins)
+  if (w->reducer.chooses && begins) {
     worker_count_choice(w, w->reducer.how, rows->batch.n - from);
+    worker_check_choice(w, open, from);
+  }
   if (rows->batch.n == from) {
     if (begins && !more && !open_is_noted(open) && !worker_any_enabled(w, open))
       worker_note_deadlock(w, open);

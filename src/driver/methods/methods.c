@@ -250,13 +250,15 @@ bool methods_need_components(const struct options *o) {
 /* What the rules look at beside the options of the search. */
 static unsigned asked(const struct options *o) {
   const unsigned runs = RULES_RUNS | (methods_threads(o) > 0 ? RULES_SWARM : 0u);
+  const unsigned check = options_checks(o, OPTIONS_POR) ? RULES_CHECKS_POR : RULES_CHECKED;
   return (o->value[OPTION_RUNS].number > 1 ? runs : 0u) |
          (o->value[OPTION_MPI].given ? RULES_RANKS : 0u) |
          (o->value[OPTION_THREADS].number > 1 ? RULES_THREADS : 0u) |
          (o->value[OPTION_MOVE_AFTER].given ? RULES_MOVE_AFTER : 0u) |
          (o->value[OPTION_NO_PARENTS].given ? RULES_NO_PARENTS : 0u) |
          (either(o, OPTION_CHECKPOINT, OPTION_RESUME) ? RULES_CHECKPOINT : 0u) |
-         (either(o, OPTION_SELF_CHECK, OPTION_CHECK) ? RULES_CHECKED : 0u) |
+         (o->value[OPTION_SELF_CHECK].given ? RULES_CHECKED : 0u) |
+         (o->value[OPTION_CHECK].given ? check : 0u) |
          (either(o, OPTION_ALL_TRAILS, OPTION_MAX_ERRORS) ? RULES_EACH_ERROR : 0u) |
          (methods_need_components(o) ? RULES_COMPONENTS : 0u) |
          (o->value[OPTION_QUERIES].given ? RULES_FORMULAS : 0u) |
@@ -302,8 +304,10 @@ static const char *judge(struct methods *m, const struct options *o, struct load
   if (why != NULL)
     return why;
   if (o->value[OPTION_CHECK].given) {
-    static const unsigned checked[] = {
-        [OPTIONS_INDEPENDENCE] = 0, [OPTIONS_MERGE] = IR_MERGE, [OPTIONS_DEAD] = IR_DEAD};
+    static const unsigned checked[] = {[OPTIONS_INDEPENDENCE] = 0,
+                                       [OPTIONS_MERGE] = IR_MERGE,
+                                       [OPTIONS_DEAD] = IR_DEAD,
+                                       [OPTIONS_POR] = 0};
     l->checked = checked[o->value[OPTION_CHECK].number];
   }
   const unsigned both = l->reductions & l->checked ? RULES_DOUBTED : 0u;

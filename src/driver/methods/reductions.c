@@ -169,6 +169,9 @@ const char *reducing_read(const struct options *o, struct loaded *l,
     if (has_beside(*text, NAME_NONE))
       return "--reduce none cannot be combined with a reduction: leave out one of them";
   }
+  const bool checks_por = options_checks(o, OPTIONS_POR);
+  if (checks_por && *text == NULL)
+    *text = NAME_AUTO;
   for (const char *at = *text; at != NULL;) {
     const char *end = at + strcspn(at, ",");
     const char *why = is_repeated(*text, at, end) ? NULL : read_word(l, at, end, search);
@@ -176,6 +179,11 @@ const char *reducing_read(const struct options *o, struct loaded *l,
       return why;
     at = *end == ',' ? end + 1 : NULL;
   }
+  if (checks_por &&
+      (search->reduce.kind != reducing_automatic() || search->reduce.beside != NULL))
+    return "--check por needs partial order reduction, without edge-lean search or sleep sets: "
+           "use --reduce por or auto, or leave out --reduce";
+  search->reduce.always |= checks_por;
   if (search->reduce.automatic && o->value[OPTION_QUERIES].given)
     search->reduce.kind = NULL;
   /* Until the model is loaded: any order but that of the model. */

@@ -132,7 +132,9 @@ static bool fire_anew(struct partition *p, const struct open *open, struct waite
   p->at.rest = (struct ts_event){0, 0};
   p->at.rest_nth = 0;
   w->reducer.refused = waiter->tries < MOST_TRIES ? waiter->sent : UINT64_MAX;
+  const uint32_t from = p->fired.batch.n;
   const bool more = worker_fire_enough(w, open, &p->at.rest);
+  worker_check_choice(w, open, from);
   w->reducer.refused = 0;
   waiter->spared = cut_to_byte(choice->left_out - left_out);
   waiter->how = w->reducer.how & 15;

@@ -6,6 +6,8 @@
  */
 #include "search/core.h"
 
+#include "ts/check/por_check.h"
+
 #include <string.h>
 
 bool search_wants_marks(const struct search *s, const struct store_kind *kind) {
@@ -64,4 +66,16 @@ bool worker_any_enabled(const struct worker *w, const struct open *open) {
   bool any = batch->n > from || more != 0;
   batch->n = from;
   return any;
+}
+
+void worker_report_choice(struct worker *w, const struct open *open, uint32_t from) {
+  const struct ts_batch *batch = &open->into->batch;
+  por_check_add(w->search->options->reduce.check,
+                (struct por_check_expansion){
+                    .state = open->row,
+                    .length = open->length,
+                    .chosen = batch->edge + from,
+                    .n_chosen = w->reducer.how >= CHOOSE_LEFT ? batch->n - from : 0,
+                    .tick = worker_tick,
+                    .context = w});
 }

@@ -41,3 +41,19 @@ bool check_fill(struct check *check, struct list *list, const uint8_t *state, ui
     check->untested++;
   return false;
 }
+
+void check_append_state(const struct ts_shape *shape, const uint8_t *state, char *text,
+                        size_t size) {
+  enum { NAME = 48, VALUE = NAME + 24 };
+  size_t n = strlen(text);
+  if (n + VALUE < size)
+    n += (size_t)snprintf(text + n, size - n, "; in the state");
+  for (uint32_t i = 0; i < shape->n_slots && n + VALUE < size; i++) {
+    char name[NAME];
+    if (!ts_is_there(shape, i, state))
+      continue;
+    ts_slot_name(shape, i, name, sizeof name);
+    n += (size_t)snprintf(text + n, size - n, " %s=%lld", name,
+                          (long long)ts_value(&shape->slot[i], state));
+  }
+}

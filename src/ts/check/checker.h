@@ -35,6 +35,8 @@ struct check {
 /* Remembers the first complaint; false, for the caller to return. */
 bool check_complain(struct check *, const struct ts_event *, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
+/* Appends the values of a state to the sentence in `text`, as far as they fit. */
+void check_append_state(const struct ts_shape *, const uint8_t *state, char *text, size_t size);
 /* Returns the name that it wrote. */
 const char *check_slot_name(const struct check *, uint32_t slot, char name[160]);
 /* All successors of a state but for those of the actions skipped; false: memory ran out, which

@@ -7,6 +7,7 @@
  */
 #include "ts/check/diamond.h"
 
+#include "ts/check/checker.h"
 #include "ts/forward.h"
 #include "ts/independence.h"
 #include "ts/list.h"
@@ -39,17 +40,10 @@ static const char *text_of(const struct diamond *d, uint32_t action) {
 
 static void complain(struct diamond *d, const uint8_t *state, uint32_t first, uint32_t second,
                      const char *what) {
-  const struct ts_shape *shape = d->forward.inner->shape;
-  int n =
-      snprintf(d->complaint, LENGTH,
-               "actions %u (%.80s) and %u (%.80s) are said to be independent, but %s; in the "
-               "state",
-               first, text_of(d, first), second, text_of(d, second), what);
-  for (uint32_t i = 0; i < shape->n_slots && n > 0 && n < LENGTH - 80; i++)
-    if (ts_is_there(shape, i, state))
-      n += snprintf(d->complaint + n, (size_t)(LENGTH - n), " %.40s=%lld",
-                    shape->variable[shape->slot[i].variable].name,
-                    (long long)ts_value(&shape->slot[i], state));
+  snprintf(d->complaint, LENGTH,
+           "actions %u (%.80s) and %u (%.80s) are said to be independent, but %s", first,
+           text_of(d, first), second, text_of(d, second), what);
+  check_append_state(d->forward.inner->shape, state, d->complaint, LENGTH);
 }
 
 static bool fill(struct diamond *d, struct list *list, const uint8_t *state, uint32_t length) {

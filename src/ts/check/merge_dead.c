@@ -11,6 +11,7 @@
  */
 #include "ts/check/merge_dead.h"
 
+#include "ts/check/checker.h"
 #include "ts/forward.h"
 #include "ts/list.h"
 
@@ -62,13 +63,9 @@ static bool is_at(const struct facts *f, const struct ts_at *at, const uint8_t *
 static void complain(struct facts *f, const char *what, uint32_t action, const uint8_t *state) {
   const struct ts_shape *shape = f->forward.inner->shape;
   const struct ts_action *a = &shape->action[action];
-  int n = snprintf(f->complaint, LENGTH, "%s: action %u (%.80s); in the state", what, action,
-                   a->n_movers > 0 ? a->mover[0].text : "no mover");
-  for (uint32_t i = 0; i < shape->n_slots && n > 0 && n < LENGTH - 80; i++)
-    if (ts_is_there(shape, i, state))
-      n += snprintf(f->complaint + n, (size_t)(LENGTH - n), " %.40s=%lld",
-                    shape->variable[shape->slot[i].variable].name,
-                    (long long)value(f, i, state));
+  snprintf(f->complaint, LENGTH, "%s: action %u (%.80s)", what, action,
+           a->n_movers > 0 ? a->mover[0].text : "no mover");
+  check_append_state(shape, state, f->complaint, LENGTH);
 }
 
 /* ---- quiet steps ------------------------------------------------------------------------ */

@@ -1,0 +1,34 @@
+/* commutation.h - tests in one state that a set of actions is invisible, and commutes with all
+ * other events. */
+#ifndef CAIRN_TS_CHECK_COMMUTATION_H
+#define CAIRN_TS_CHECK_COMMUTATION_H
+
+#include "ts/claim.h"
+#include "ts/list.h"
+
+struct commutation;
+
+struct commutation_fault {
+  const char *what; /* the predicate of a sentence about the set; NULL: there is no fault */
+  uint32_t chosen;  /* an action of the set */
+  uint32_t other;   /* the action that ends the sentence, or TS_NONE */
+};
+
+/* Invariants are visible, and so are the atoms of the claim, which may be NULL. NULL if the
+ * budget is exhausted. */
+struct commutation *commutation_open(const struct ts *, const struct claim *, struct budget *);
+void commutation_close(struct commutation *); /* accepts NULL */
+
+/* Selects the set, a bitmap of actions, for the functions below. */
+void commutation_select(struct commutation *, const uint64_t *set);
+
+/* The successors of a state by the set. Lists are valid until the next call, and NULL if the
+ * budget is exhausted. */
+const struct list *commutation_chosen(struct commutation *, const uint8_t *state,
+                                      uint32_t length);
+
+/* Tests the set in a state, and returns the successors by the other actions. */
+const struct list *commutation_test(struct commutation *, const uint8_t *state, uint32_t length,
+                                    struct commutation_fault *);
+
+#endif

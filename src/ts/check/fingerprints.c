@@ -1,0 +1,49 @@
+/* fingerprints.c - open addressing with linear probing. See fingerprints.h. */
+#include "ts/check/fingerprints.h"
+
+#include <xxhash.h>
+
+struct fingerprint {
+  uint64_t hash; /* 0: the entry is free */
+  uint32_t value;
+};
+
+enum { FIRST_CAPACITY = 256 };
+
+static struct fingerprint *probe(const struct fingerprints *map, uint64_t hash) {
+  uint64_t i = hash & (map->capacity - 1);
+  while (map->entry[i].hash != 0 && map->entry[i].hash != hash)
+    i = (i + 1) & (map->capacity - 1);
+  return &map->entry[i];
+}
+
+static bool grow(struct fingerprints *map) {
+  struct fingerprints old = *map;
+  const uint64_t capacity = old.capacity == 0 ? FIRST_CAPACITY : 2 * old.capacity;
+  struct fingerprint *entry = budget_alloc(map->budget, BUDGET_OTHER, capacity * sizeof *entry);
+  if (entry == NULL)
+    return false;
+  map->entry = entry;
+  map->capacity = capacity;
+  for (uint64_t i = 0; i < old.capacity; i++)
+    if (old.entry[i].hash != 0)
+      *probe(map, old.entry[i].hash) = old.entry[i];
+  fingerprints_clear(&old);
+  return true;
+}
+
+uint32_t *fingerprints_at(struct fingerprints *map, const uint8_t *state, uint32_t length,
+                          uint64_t seed) {
+  if (4 * map->n >= 3 * map->capacity && !grow(map))
+    return NULL;
+  const uint64_t hash = XXH3_64bits_withSeed(state, length, seed) | UINT64_C(1) << 63;
+  struct fingerprint *entry = probe(map, hash);
+  map->n += entry->hash == 0;
+  entry->hash = hash;
+  return &entry->value;
+}
+
+void fingerprints_clear(struct fingerprints *map) {
+  budget_free(map->budget, BUDGET_OTHER, map->entry, map->capacity * sizeof *map->entry);
+  *map = (struct fingerprints){.budget = map->budget};
+}

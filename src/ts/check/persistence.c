@@ -1,0 +1,135 @@
+/* persistence.c - a bounded search of the states outside a set.
+ *
+ * These can be most of the state space. So a state is tested only once for each set, and the
+ * number of tested states is limited: all tests share INITIAL_CREDIT, and each adds
+ * CREDIT_PER_TEST. A test spends the first half of the credit breadth-first, and the second
+ * depth-first, to reach conflicts that take long to arise.
+ */
+#include "ts/check/persistence.h"
+
+#include "ts/check/fingerprints.h"
+
+#include "base/array.h"
+
+#include <string.h>
+
+enum {
+  INITIAL_CREDIT = 250000,
+  CREDIT_PER_TEST = 32,
+  MEMORY_SHARE = 16,    /* the queue and `visits` may each take this fraction of the budget */
+  VISIT_BYTES = 48,     /* per state in `visits`, at most */
+  STATES_PER_TICK = 256 /* between two calls of the task's tick */
+};
+
+/* In `visits`. Other values are the number of the test that last queued the state. */
+#define TESTED UINT32_MAX
+
+struct entry {
+  uint64_t length;
+  uint8_t row[];
+};
+
+struct persistence {
+  struct budget *budget;
+  size_t entry_bytes;
+  struct fingerprints visits; /* by state and set */
+  uint8_t *queue;
+  uint64_t head, tail, capacity; /* in entries */
+  struct entry *current;
+  uint64_t credit;
+  uint32_t test; /* the number of this test */
+  struct persistence_result result;
+};
+
+struct persistence *persistence_open(const struct ts_shape *shape, struct budget *budget) {
+  struct persistence *p = budget_alloc(budget, BUDGET_OTHER, sizeof *p);
+  if (p == NULL)
+    return NULL;
+  *p = (struct persistence){.budget = budget,
+                            .entry_bytes = sizeof(struct entry) + ts_stride(shape),
+                            .visits = {.budget = budget},
+                            .credit = INITIAL_CREDIT};
+  p->current = budget_alloc(budget, BUDGET_OTHER, p->entry_bytes);
+  if (p->current != NULL)
+    return p;
+  persistence_close(p);
+  return NULL;
+}
+
+void persistence_close(struct persistence *p) {
+  if (p == NULL)
+    return;
+  fingerprints_clear(&p->visits);
+  array_free(p->budget, BUDGET_OTHER, p->queue, p->capacity * p->entry_bytes);
+  budget_free(p->budget, BUDGET_OTHER, p->current, p->entry_bytes);
+  budget_free(p->budget, BUDGET_OTHER, p, sizeof *p);
+}
+
+static bool is_beyond_share(const struct persistence *p, uint64_t n, size_t bytes) {
+  return n * bytes > budget_limit(p->budget) / MEMORY_SHARE;
+}
+
+/* Queues a state unless it was tested or is queued. False if the budget is exhausted. */
+static bool push(struct persistence *p, uint64_t id, const uint8_t *state, uint32_t length) {
+  if (is_beyond_share(p, p->tail, p->entry_bytes) ||
+      is_beyond_share(p, p->visits.n, VISIT_BYTES)) {
+    p->result.is_bounded = true;
+    return true;
+  }
+  uint32_t *visit = fingerprints_at(&p->visits, state, length, id);
+  if (visit == NULL)
+    return false;
+  if (*visit == TESTED || *visit == p->test)
+    return true;
+  *visit = p->test;
+  if (p->tail == p->capacity) {
+    uint8_t *grown =
+        array_grow(p->budget, BUDGET_OTHER, p->queue, &p->capacity, p->entry_bytes);
+    if (grown == NULL)
+      return false;
+    p->queue = grown;
+  }
+  struct entry *entry = (void *)(p->queue + p->tail++ * p->entry_bytes);
+  entry->length = length;
+  memcpy(entry->row, state, p->entry_bytes - sizeof *entry);
+  return true;
+}
+
+/* Tests the current state and queues its successors. False if the budget is exhausted. */
+static bool expand(struct persistence *p, const struct persistence_task *task) {
+  const uint32_t length = (uint32_t)p->current->length;
+  uint32_t *visit = fingerprints_at(&p->visits, p->current->row, length, task->id);
+  const struct list *next =
+      commutation_test(task->commutation, p->current->row, length, &p->result.fault);
+  if (visit == NULL || next == NULL)
+    return false;
+  *visit = TESTED;
+  for (uint32_t i = 0; i < next->batch.n; i++)
+    if (next->batch.edge[i].kind != TS_MODEL_ERROR &&
+        !push(p, task->id, list_row(next, i), next->batch.edge[i].length))
+      return false;
+  return true;
+}
+
+struct persistence_result persistence_test(struct persistence *p,
+                                           const struct persistence_task *task) {
+  struct persistence_result *result = &p->result;
+  *result = (struct persistence_result){.state = p->current->row};
+  if (is_beyond_share(p, 2 * p->visits.n, VISIT_BYTES))
+    fingerprints_clear(&p->visits);
+  p->test = p->test % (TESTED - 1) + 1;
+  p->head = p->tail = 0;
+  p->credit += CREDIT_PER_TEST;
+  result->lacked_memory = !push(p, task->id, task->state, task->length);
+  while (p->head < p->tail && result->states < p->credit && result->fault.what == NULL &&
+         !result->lacked_memory) {
+    const uint64_t next = result->states < p->credit / 2 ? p->head++ : --p->tail;
+    memcpy(p->current, p->queue + next * p->entry_bytes, p->entry_bytes);
+    result->lacked_memory = !expand(p, task);
+    if (++result->states % STATES_PER_TICK == 0 && task->tick(task->context) != 0)
+      break;
+  }
+  p->credit -= result->states;
+  result->is_bounded |= p->head < p->tail;
+  return *result;
+}

@@ -1,0 +1,37 @@
+/* persistence.h - tests that a set of actions is persistent in a state, and invisible.
+ *
+ * It explores the states that the other actions reach, and makes the test of commutation.h in
+ * each of them.
+ */
+#ifndef CAIRN_TS_CHECK_PERSISTENCE_H
+#define CAIRN_TS_CHECK_PERSISTENCE_H
+
+#include "ts/check/commutation.h"
+
+struct persistence;
+
+struct persistence_task {
+  struct commutation *commutation; /* with the set selected */
+  uint64_t id;                     /* the same for equal sets, and for no others */
+  const uint8_t *state;
+  uint32_t length;
+  int32_t (*tick)(void *context); /* as in a batch: not 0 asks to stop */
+  void *context;
+};
+
+struct persistence_result {
+  struct commutation_fault fault;
+  const uint8_t *state; /* where the fault shows; valid until the next test */
+  uint64_t states;      /* that were explored */
+  bool is_bounded;      /* some were left unexplored */
+  bool lacked_memory;
+};
+
+/* NULL if the budget is exhausted. */
+struct persistence *persistence_open(const struct ts_shape *, struct budget *);
+void persistence_close(struct persistence *); /* accepts NULL */
+
+struct persistence_result persistence_test(struct persistence *,
+                                           const struct persistence_task *);
+
+#endif

@@ -1,0 +1,163 @@
+/* por_check.c - hands each expansion to the two tests, and words their findings. */
+#include "ts/check/por_check.h"
+
+#include "ts/check/checker.h"
+#include "ts/check/persistence.h"
+#include "ts/check/reduced_graph.h"
+#include "ts/product/product.h"
+#include "ts/product/shape.h"
+
+#include "base/bits.h"
+
+#include <pthread.h>
+#include <stdio.h>
+#include <string.h>
+#include <xxhash.h>
+
+enum { ACTION_LENGTH = 300, COMPLAINT_LENGTH = 1200 };
+
+struct por_check {
+  const struct ts *system;
+  const struct claim *claim; /* of the product; NULL: the system itself is searched */
+  struct budget *budget;
+  pthread_mutex_t mutex;
+  struct commutation *commutation;
+  struct persistence *persistence;
+  struct reduced_graph *graph;
+  uint64_t *set; /* the actions of the reduced set in hand, as a bitmap */
+  size_t set_bytes;
+  struct por_check_report report;
+  char complaint[COMPLAINT_LENGTH];
+};
+
+struct por_check *por_check_open(const struct ts *ts, struct budget *budget) {
+  struct por_check *c = budget_alloc(budget, BUDGET_OTHER, sizeof *c);
+  if (c == NULL)
+    return NULL;
+  c->claim = ts->shape->product_of;
+  c->system = c->claim == NULL ? ts : ts_product_model(ts);
+  c->budget = budget;
+  pthread_mutex_init(&c->mutex, NULL);
+  c->set_bytes = BITS_WORDS(ts->shape->n_actions + 1) * sizeof *c->set;
+  c->set = budget_alloc(budget, BUDGET_OTHER, c->set_bytes);
+  c->commutation = commutation_open(c->system, c->claim, budget);
+  c->persistence = persistence_open(c->system->shape, budget);
+  c->graph = reduced_graph_open(budget);
+  if (c->set != NULL && c->commutation != NULL && c->persistence != NULL && c->graph != NULL)
+    return c;
+  por_check_close(c);
+  return NULL;
+}
+
+void por_check_close(struct por_check *c) {
+  if (c == NULL)
+    return;
+  reduced_graph_close(c->graph);
+  persistence_close(c->persistence);
+  commutation_close(c->commutation);
+  budget_free(c->budget, BUDGET_OTHER, c->set, c->set_bytes);
+  pthread_mutex_destroy(&c->mutex);
+  budget_free(c->budget, BUDGET_OTHER, c, sizeof *c);
+}
+
+/* ---- complaints ---- */
+
+static void describe(const struct ts_shape *shape, uint32_t action, char text[ACTION_LENGTH]) {
+  const struct ts_action *a = &shape->action[action];
+  if (a->n_movers == 0)
+    snprintf(text, ACTION_LENGTH, "action %u", action);
+  else if (a->mover->place.file == NULL)
+    snprintf(text, ACTION_LENGTH, "'%.80s'", a->mover->text);
+  else
+    snprintf(text, ACTION_LENGTH, "'%.80s' (%.180s:%u)", a->mover->text, a->mover->place.file,
+             a->mover->place.line);
+}
+
+/* `other` is an action that ends the sentence, or TS_NONE. `state` may be NULL. */
+static void complain(struct por_check *c, uint32_t chosen, const char *what, uint32_t other,
+                     const uint8_t *state) {
+  const struct ts_shape *shape = c->system->shape;
+  char first[ACTION_LENGTH], second[ACTION_LENGTH] = "";
+  describe(shape, chosen, first);
+  if (other != TS_NONE)
+    describe(shape, other, second);
+  snprintf(c->complaint, sizeof c->complaint, "the reduced set with %s %s%s", first, what,
+           second);
+  if (state != NULL)
+    check_append_state(shape, state, c->complaint, sizeof c->complaint);
+  c->report.complaint = c->complaint;
+}
+
+/* ---- the tests ---- */
+
+static void test_persistence(struct por_check *c, const struct por_check_expansion *e,
+                             uint64_t id) {
+  const struct persistence_task task = {c->commutation, id,      e->state,
+                                        e->length,      e->tick, e->context};
+  const struct persistence_result result = persistence_test(c->persistence, &task);
+  c->report.sets++;
+  c->report.bounded += result.is_bounded;
+  c->report.outside += result.states;
+  c->report.lacked_memory |= result.lacked_memory;
+  if (result.fault.what != NULL)
+    complain(c, result.fault.chosen, result.fault.what, result.fault.other, result.state);
+}
+
+static void test_set(struct por_check *c, const struct por_check_expansion *e) {
+  const uint32_t action = e->chosen->event.action;
+  memset(c->set, 0, c->set_bytes);
+  for (uint32_t i = 0; i < e->n_chosen; i++)
+    bits_set(c->set, e->chosen[i].event.action);
+  const uint64_t id = XXH3_64bits(c->set, c->set_bytes) | 1;
+  const uint64_t earlier = reduced_graph_set(c->graph, e->state, e->length);
+  if (earlier == id)
+    return;
+  if (earlier != 0 && c->claim != NULL) {
+    complain(c, action, "depends on the state of the claim", TS_NONE, e->state);
+    return;
+  }
+  commutation_select(c->commutation, c->set);
+  const struct list *next = commutation_chosen(c->commutation, e->state, e->length);
+  if (next == NULL || !reduced_graph_add(c->graph, e->state, e->length, id, next))
+    c->report.lacked_memory = true;
+  else if (c->claim == NULL && next->batch.n != e->n_chosen)
+    complain(c, action, "has only some outcomes of its steps", TS_NONE, e->state);
+  else
+    test_persistence(c, e, id);
+}
+
+void por_check_add(struct por_check *c, struct por_check_expansion e) {
+  if (c->claim != NULL) {
+    e.state = ts_product_system(e.state);
+    e.length -= PRODUCT_BYTES;
+  }
+  pthread_mutex_lock(&c->mutex);
+  if (c->report.complaint == NULL && !c->report.lacked_memory) {
+    if (e.n_chosen > 0)
+      test_set(c, &e);
+    else
+      c->report.lacked_memory = !reduced_graph_add_full(c->graph, e.state, e.length);
+  }
+  pthread_mutex_unlock(&c->mutex);
+}
+
+/* Deadlocks are preserved without a proviso. */
+static bool has_only_deadlocks(const struct ts_shape *shape) {
+  return shape->n_faults == 0 && shape->n_properties == 0 && ts_notes(shape)->n_statements == 0;
+}
+
+void por_check_proviso(struct por_check *c) {
+  if (c->report.complaint != NULL || c->report.lacked_memory ||
+      (c->claim == NULL && has_only_deadlocks(c->system->shape)))
+    return;
+  const uint32_t action = reduced_graph_find_ignoring(c->graph, c->claim != NULL);
+  if (action != TS_NONE)
+    complain(c, action,
+             c->claim != NULL ? "leads to a cycle without a fully expanded state"
+                              : "leads to no fully expanded state",
+             TS_NONE, NULL);
+}
+
+struct por_check_report por_check_report(const struct por_check *c) {
+  return c->report;
+}
