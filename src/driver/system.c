@@ -92,13 +92,12 @@ static void print_por_note(FILE *out, const struct por_check_report *report,
                 : "partial order reduction does not apply to this search");
     return;
   }
-  fprintf(out, "note: %llu reduced sets are persistent and invisible in %llu states",
+  fprintf(out, "note: the reduced sets are persistent and invisible (sets: %llu, states: %llu",
           (unsigned long long)report->sets, (unsigned long long)report->outside);
   if (report->bounded > 0)
-    fprintf(out, " (for %llu of them, not all states were tried)",
-            (unsigned long long)report->bounded);
-  fputs(has_proviso ? ", and the proviso holds\n"
-                    : "; the proviso was not tested, because the search ended early\n",
+    fprintf(out, ", sets tested only in part: %llu", (unsigned long long)report->bounded);
+  fputs(has_proviso ? "), and the proviso holds\n"
+                    : "); the proviso was not tested, because the search ended early\n",
         out);
 }
 

@@ -54,12 +54,14 @@ enum { TS_TOUCH_WAYS = 9 };
 
 struct ts_touch {
   uint32_t item;
-  uint16_t ways;   /* of the whole step, up to where others may move again */
-  uint16_t guard;  /* those of them that decide whether it is enabled */
-  uint16_t apart;  /* what all other processes are in error to do to the item, as long as this
-                    * one lives: it never comes to a conflict with these ways */
-  uint16_t tested; /* of `ways`, what only its guards do which are listed (ts_guard) */
-  uint16_t picked; /* of `ways`, what only elements do which are picked (ts_pick) */
+  uint16_t ways;    /* of the whole step, up to where others may move again */
+  uint16_t guard;   /* those of them that decide whether it is enabled */
+  uint16_t apart;   /* what all other processes are in error to do to the item, as long as this
+                     * one lives: it never comes to a conflict with these ways */
+  uint16_t tested;  /* of `ways`, what only its guards do which are listed (ts_guard) */
+  uint16_t picked;  /* of `ways`, what only elements do which are picked (ts_pick) */
+  uint16_t certain; /* of `ways`, the channel operation that every execution of the step makes
+                     * on this item */
   bool bounded; /* where it is written, the value is then from `low` to `high`, or as before */
   int32_t low, high;
 };
@@ -154,6 +156,9 @@ struct ts_step {
   uint32_t process;
   uint32_t from, to; /* locations, numbered over all processes */
   unsigned flags;
+  /* The step keeps control, in an atomic sequence or by merging, and may then reach a location
+   * that is numbered no higher than `from`. */
+  bool sequence_goes_back;
 };
 
 struct ts_process {

@@ -97,9 +97,9 @@ static void touch_variable(struct making *m, const struct system_letter *l, uint
   touch.tested = only_asks(m, l, part) ? TS_READ : 0;
   touch.ways = (uint16_t)(TS_READ | change);
   if (counts(m, l, part, 1))
-    touch = (struct ts_touch){.item = part, .ways = TS_SEND, .guard = TS_SEND};
+    touch = (struct ts_touch){.item = part, .ways = TS_SEND, .guard = TS_SEND, .certain = TS_SEND};
   else if (counts(m, l, part, -1))
-    touch = (struct ts_touch){.item = part, .ways = TS_RECEIVE, .guard = TS_RECEIVE};
+    touch = (struct ts_touch){.item = part, .ways = TS_RECEIVE, .guard = TS_RECEIVE, .certain = TS_RECEIVE};
   add_touch(m, touch);
 }
 
@@ -178,7 +178,7 @@ static void add_touches(struct making *m, uint32_t a, uint32_t home, uint32_t to
       uint32_t low = p < home ? p : home, high = p < home ? home : p;
       uint32_t item = SYSTEM_PARTS + (a * SYSTEM_PARTS + low) * SYSTEM_PARTS + high;
       uint16_t way = home == low ? TS_CALL : TS_ANSWER;
-      add_touch(m, (struct ts_touch){.item = item, .ways = way, .guard = way});
+      add_touch(m, (struct ts_touch){.item = item, .ways = way, .guard = way, .certain = way});
     }
   }
   if (l->fault.kind != TS_FINE && l->fault.part != home)

@@ -1,11 +1,18 @@
-/* cycle_proviso.c - steps of which each cycle of states has one.
+/* cycle_proviso.c - marks steps so that every cycle of states has an event that begins with
+ * one.
  *
- * In a cycle of states each process that moves goes along a cycle of its locations, or ends and
- * is started again. So the steps by which processes go back will do, with those that start one
- * (Kurshan, Levin, Minea, Peled and Yenigün, "Static partial order reduction", TACAS 1998,
- * section 4). Not of all processes: if each cycle of one has a receive from a channel, then in
- * a cycle of states somebody sends to it, too, and it is enough that those who may do so are
- * taken care of; likewise for sends, and for both sides of a handshake.
+ * A reduced set never contains a marked step, so every cycle has a fully expanded state. In a
+ * cycle of states, each process that moves either returns to its location, or ends and is
+ * started again. So it suffices to mark the events that may end at a location numbered no
+ * higher than where they began, and those that start a process (Kurshan, Levin, Minea, Peled
+ * and Yenigün, "Static partial order reduction", TACAS 1998, section 4). An event may be a
+ * whole atomic sequence or several merged steps. Its first step gets the mark, because sets are
+ * chosen by first steps. The receive of a rendezvous counts as a first step too.
+ *
+ * A process is *covered* if each cycle of states in which it moves has a marked event. It needs
+ * no marks if each of its control cycles is certain to receive from one channel, and all
+ * senders are covered: the channel returns to its contents only if one of them moves. The same
+ * holds for sends, and for both sides of a rendezvous.
  */
 #include "ts/product/shape.h"
 
@@ -32,14 +39,10 @@ enum { PAIRS = sizeof pairs / sizeof *pairs };
 
 /* The one item to which a step does this for certain, or TS_NONE: it is not known which. */
 static uint32_t item_of(const struct ts_control *c, uint32_t step, unsigned way) {
-  uint32_t item = TS_NONE;
   for (uint32_t i = c->first_touch[step]; i < c->first_touch[step + 1]; i++)
-    if (c->touch[i].guard & way) {
-      if (item != TS_NONE)
-        return TS_NONE;
-      item = c->touch[i].item;
-    }
-  return item;
+    if (c->touch[i].certain & way)
+      return c->touch[i].item;
+  return TS_NONE;
 }
 
 static bool is_cut(const struct ts_control *c, uint32_t step, uint32_t item, uint32_t pair) {
@@ -110,7 +113,8 @@ static bool is_covered(struct closing *d, uint32_t process) {
 
 static void close_process(struct ts_step *step, const struct ts_control *c, uint32_t process) {
   for (uint32_t i = 0; i < c->n_steps; i++)
-    if (step[i].process == process && step[i].to <= step[i].from)
+    if (step[i].process == process &&
+        (step[i].to <= step[i].from || step[i].sequence_goes_back))
       step[i].flags |= TS_STEP_CLOSES;
 }
 

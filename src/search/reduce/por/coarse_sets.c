@@ -29,7 +29,8 @@ static void collapse(struct collapsed *to, const struct ts_control *from) {
   to->first_step[from->n_processes] = from->n_steps;
   for (uint32_t s = 0; s < from->n_steps; s++) {
     const uint32_t p = from->step[s].process;
-    to->step[s] = (struct ts_step){p, p, p, from->step[s].flags};
+    to->step[s] =
+        (struct ts_step){.process = p, .from = p, .to = p, .flags = from->step[s].flags};
   }
   to->control = *from;
   to->control.n_locations = from->n_processes;
