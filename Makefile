@@ -13,6 +13,7 @@
 #   make spin       30 command sequences of Spin's users and 2,000 random models, with the real Spin and with cairn spin
 #   make nets       Petri nets: counts of all reference nets up to two million markings, formulas, random nets
 #   make soundness  every way to search: on a million tiny random systems, then on real models (hours)
+#   make por        --check por on all reference models, and the reductions on all pairs of constructs (an hour)
 #   make ltl        a hundred thousand formulas against their meaning, and the table of sizes beside Spin's
 #   make budget     is the memory budget kept: every store and order, on models far too large
 #   make models     the small models in every way to search (minutes)
@@ -43,7 +44,7 @@ FUZZ_SECONDS ?= 30
 STRICT = $(if $(CI),--werror)
 SANITIZED_TESTS = tools/check.py build-sanitize --no-suite structure --no-suite lint --no-suite counts --timeout-multiplier 5
 
-.PHONY: all public-models try walk check check-all lint lint-base estimates checkpoint ranks counts promela spin nets soundness models mutants budget truth bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-promela bench-plan bench-threads bench-cycles sanitize race fuzz install uninstall deb clean setup setup-build
+.PHONY: all public-models try walk check check-all lint lint-base estimates checkpoint ranks counts promela spin nets soundness por models mutants budget truth bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-promela bench-plan bench-threads bench-cycles sanitize race fuzz install uninstall deb clean setup setup-build
 
 all: build/build.ninja
 	@ninja -C build
@@ -147,6 +148,11 @@ soundness: all
 	@for kind in mixed promela; do tests/backward/random_models.py --lists --kind $$kind --count 1000 || exit 1; done
 	@tests/soundness/independence.py --cairn build/cairn --most 10000
 	@$(PUBLIC_MODELS)
+
+por: all
+	@tests/soundness/pairs.py --cairn build/cairn --jobs $$(nproc)
+	@$(PUBLIC_MODELS)
+	@tests/soundness/por_conditions.py --cairn build/cairn --shared --jobs $$(nproc)
 
 walk:
 	@scripts/setup walk

@@ -87,7 +87,7 @@ static void print_por_note(FILE *out, const struct por_check_report *report,
                            const struct outcome *outcome, bool has_proviso) {
   if (report->sets == 0) {
     fprintf(out, "note: --check por had nothing to test: %s\n",
-            outcome->result->figures.choice.is_used
+            outcome->result->figures.choice.is_used && outcome->shape->control != NULL
                 ? "every state was fully expanded"
                 : "partial order reduction does not apply to this search");
     return;

@@ -421,7 +421,8 @@ const struct rule rules[] = {
      "{use --threads 1 or auto|leave out --mpi}", "--threads 2 --allow-c",
      "--threads auto --allow-c", false},
     {"threads, checks", threads_and_checks,
-     "--self-check, --check, --all-trails and --max-errors run {on one thread|without --mpi}",
+     "--self-check, --check, --all-trails and --max-errors run "
+     "{on one thread, except --check por in a single search|without --mpi}",
      "leave out one of them", "--threads 2 --self-check", "--self-check", false},
     {"threads, fairness", threads_and_fairness,
      "--fairness needs strongly connected components, which are computed on one {thread|rank}",

@@ -66,3 +66,18 @@ trusting = executable('trusting', 'trusting.c', objects: soundness.extract_all_o
   link_args: cheap + ['-Wl,--wrap=worker_mark_of'], link_with: [search_lib, store_lib, ts_lib, base_lib], dependencies: external)
 test('a trusting proviso is caught', find_program('sh'), suite: 'soundness', timeout: 120,
   args: ['-c', '"$0" -p 5 -w 1 -n 20000 -c bfs/full/none/por | grep "^FAIL: seed.*verified without a reason"', trusting])
+# `make por` tests the whole table of pairs, and all reference models.
+test('pairs', python, args: [files('pairs.py'), '--cairn', cairn, '--sample', (600 / tiny).to_string()],
+  env: unfilled, suite: 'soundness', timeout: 300)
+conditions = [files('por_conditions.py'), '--cairn', cairn]
+small_models = [meson.project_source_root() / 'models', meson.project_source_root() / 'tests/models']
+foreach name : ['atomic-loop-hides-violation', 'channel-variable-cuts-no-cycle', 'local-goto-loop-small',
+    'receiver-loop-hides-violation', 'sorted-send-cuts-no-cycle', 'xr-and-escape-of-sender', 'xs-and-initialiser',
+    'xs-and-nempty-inside-atomic']
+  small_models += files('../faults/inputs' / name + '.pml')
+endforeach
+test('por conditions', python, args: conditions + small_models, env: unfilled, suite: 'soundness', timeout: 300)
+test('por conditions with threads', python, args: conditions + ['--threads', '3'] + small_models,
+  env: unfilled, suite: 'soundness', timeout: 300)
+test('por conditions of reference models', python, args: conditions + ['--shared', '--every', '60', '--states', '2000'],
+  env: unfilled, suite: 'counts', timeout: 600)

@@ -35,6 +35,7 @@ unit_tests = [
   ['product', [ts_lib, base_lib]],
   ['ways', [ts_lib, base_lib]],
   ['independence', [ts_lib, base_lib]],
+  ['por_check', [ts_lib, base_lib]],
   ['reduce', [search_lib, store_lib, ts_lib, base_lib]],
   ['recall', [search_lib, store_lib, ts_lib, base_lib]],
   ['seen', [search_lib, store_lib, ts_lib, base_lib]],

@@ -235,7 +235,7 @@ static const uint8_t *cleared(struct facts *f, uint8_t *to, const struct list *l
 static bool same_row(struct facts *f, uint32_t i) {
   const struct ts_edge *a = &f->here.batch.edge[i], *b = &f->then.batch.edge[i];
   if (a->event.action != b->event.action || a->event.choice != b->event.choice ||
-      a->kind != b->kind || a->fault != b->fault)
+      a->kind != b->kind || (a->kind != TS_FINE && a->fault != b->fault))
     return false;
   return a->kind == TS_MODEL_ERROR ||
          (a->length == b->length &&

@@ -1,0 +1,138 @@
+#!/usr/bin/env python3
+"""Tests the reductions on every pair of Promela constructs.
+
+    pairs.py [--cairn PROGRAM] [--sample N] [--seed N] [--jobs N] [--show] [CELL [CELL]]
+
+A cell is an access in a context, such as send/xs; pair_table.py lists both. For each pair of cells, a model with two
+processes is searched without reduction and under the self-checks, and the results must agree. Without --sample, the
+whole table is tested. CELL is a shell pattern that selects the cells of one process. --show prints the models.
+"""
+import argparse
+import fnmatch
+import json
+import os
+import random
+import subprocess
+import sys
+import tempfile
+from concurrent.futures import ThreadPoolExecutor
+
+import pair_table
+
+SAFETY = ["--property", "safety"]
+CLAIMS = ["--claim", "ignored", "--claim", "observed"]
+# Every model is checked with all default reductions, and in one of these ways.
+TURNS = [["--check", "por", "--reduce", "por:stubborn", *SAFETY],
+         ["--check", "por", "--reduce", "por:stubborn", *CLAIMS],
+         ["--check", "por", "--reduce", "por:chosen", "--order", "dfs", *SAFETY],
+         ["--check", "por", "--reduce", "por", *CLAIMS],
+         ["--check", "por", "--threads", "2", *SAFETY],
+         ["--check", "merge", *SAFETY],
+         ["--check", "dead", *SAFETY],
+         ["--check", "independence", "--self-check", *SAFETY]]
+
+
+class Failure(Exception):
+    pass
+
+
+def search(cairn, path, options):
+    command = [cairn, "check", path, "--keep-going", "--time", "60", "--json", "-", "--trail", os.devnull,
+               "--compiler", "tcc", *options]
+    done = subprocess.run(command, capture_output=True, text=True, timeout=200, check=False)
+    answer = json.loads(done.stdout) if done.stdout else {}
+    if done.returncode not in (0, 1) or "internal error" in done.stderr or answer["limit"] or answer["reason"]:
+        raise Failure(f"{' '.join(options)}: status {done.returncode} {answer.get('reason') or ''}\n{done.stderr}")
+    return answer
+
+
+def has_faults(answer):
+    return answer["errors"] > answer["deadlocks"]
+
+
+def safety_result(answer, with_xr_or_xs):
+    """What no reduction may change. Behind a violated xr or xs, further results may be lost."""
+    if with_xr_or_xs and has_faults(answer):
+        return "faults"
+    unreached = sorted((u["line"], u["column"]) for u in answer["unreached"] or [])
+    return {"deadlocks": answer["deadlocks"] > 0, "faults": has_faults(answer), "unreached": unreached}
+
+
+def claim_verdicts(answer):
+    return {claim["name"]: claim["verdict"] for claim in answer["claims"] if claim["name"]}
+
+
+def compare(cairn, path, pair, turn):
+    """Returns True if some state was reduced."""
+    exclusive = any(cell.context.is_exclusive for cell in pair)
+    plain = search(cairn, path, ["--reduce", "none", *SAFETY])
+    # A claim need not follow the runs that lead to a fault, so faults make its verdict a matter of chance.
+    verdicts = None if has_faults(plain) else claim_verdicts(search(cairn, path, ["--reduce", "none", *CLAIMS]))
+    is_reduced = False
+    for options in (["--check", "por", *SAFETY], ["--check", "por", *CLAIMS], turn):
+        answer = search(cairn, path, options)
+        if "--claim" not in options:
+            expected, found = safety_result(plain, exclusive), safety_result(answer, exclusive)
+        else:
+            expected, found = verdicts, verdicts and claim_verdicts(answer)
+        if found != expected:
+            raise Failure(f"{' '.join(options)}: {found}, but without reduction {expected}")
+        is_reduced |= any((answer["reduced"] or {}).get(strategy) for strategy in ("alone", "chosen", "stubborn"))
+    return is_reduced
+
+
+def test(args, folder, pair):
+    """Returns "reduced", "full" or "failed"."""
+    name = " ".join(cell.name for cell in pair)
+    path = os.path.join(folder, name.replace("/", ".").replace(" ", "+") + ".pml")
+    with open(path, "w", encoding="utf-8") as file:
+        file.write(pair_table.model(*pair))
+    try:
+        turn = random.Random(f"{args.seed} {name}").choice(TURNS)
+        return "reduced" if compare(args.cairn, path, pair, turn) else "full"
+    except Failure as failure:
+        print(f"FAIL {name}: {failure}", flush=True)
+        return "failed"
+    finally:
+        os.remove(path)
+
+
+def select(args):
+    """Cells that touch the same object are paired in both orders, and others in one."""
+    patterns = (args.cells + ["*", "*"])[:2]
+    first, second = ([cell for cell in pair_table.CELLS if fnmatch.fnmatch(cell.name, p)] for p in patterns)
+    generator = random.Random(args.seed)
+    pairs = {}
+    for a in first:
+        for b in second:
+            if a.access.object == b.access.object:
+                pairs[a.name, b.name], pairs[b.name, a.name] = (a, b), (b, a)
+            else:
+                pairs[tuple(sorted((a.name, b.name)))] = tuple(generator.sample((a, b), 2))
+    chosen = list(pairs.values())
+    return generator.sample(chosen, min(args.sample, len(chosen))) if args.sample else chosen
+
+
+def main():
+    parser = argparse.ArgumentParser()
+    parser.add_argument("--cairn", default="build/cairn")
+    parser.add_argument("--sample", type=int, default=0)
+    parser.add_argument("--seed", type=int, default=1)
+    parser.add_argument("--jobs", type=int, default=1)
+    parser.add_argument("--show", action="store_true")
+    parser.add_argument("cells", nargs="*")
+    args = parser.parse_args()
+    pairs = select(args)
+    if args.show:
+        print("\n".join(pair_table.model(*pair) for pair in pairs))
+        return 0
+    with tempfile.TemporaryDirectory() as folder, ThreadPoolExecutor(args.jobs) as pool:
+        results = list(pool.map(lambda pair: test(args, folder, pair), pairs))
+    failed, reduced = results.count("failed"), results.count("reduced")
+    print(f"{len(pair_table.CELLS)} cells; states were reduced in {reduced} of {len(pairs)} models")
+    print(f"{len(pairs) - failed} passed, {failed} failed")
+    return 0 if failed == 0 and reduced > 0 else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())
