@@ -86,7 +86,7 @@ static bool truth(struct formula_value v) {
   return v.kind == FORMULA_TEXT ? v.length > 0 : v.kind == FORMULA_NUMBER && v.number != 0;
 }
 
-/* ---- functions over repetitions ------------------------------------------------- */
+/* ---- functions over repetitions ---- */
 
 static int compare_numbers(const void *a, const void *b) {
   double x = *(const double *)a, y = *(const double *)b;
@@ -157,7 +157,7 @@ static enum reader_function function_of(const char *name, size_t length) {
   return READER_NONE;
 }
 
-/* ---- the grammar ------------------------------------------------------------------ */
+/* ---- the grammar ---- */
 
 static struct formula_value read_name(struct reader *r) {
   const char *name = r->at;

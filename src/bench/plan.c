@@ -43,7 +43,7 @@ const char *plan_label(const struct plan_row *row, const char *name, size_t leng
   return NULL;
 }
 
-/* ---- variables ---------------------------------------------------------------- */
+/* ---- variables ---- */
 
 static bool same(const char *text, const char *name, size_t length) {
   return strlen(text) == length && memcmp(text, name, length) == 0;
@@ -165,7 +165,7 @@ static const char *fill_name(struct planner *p, const struct suite_cell *cell) {
   return name;
 }
 
-/* ---- what a line mentions ------------------------------------------------------- */
+/* ---- what a line mentions ---- */
 
 static bool mentions(const char *text, const char *name) {
   for (const char *c = strstr(text, "${"); c != NULL; c = strstr(c + 1, "${"))
@@ -214,7 +214,7 @@ static bool next_choice(struct planner *p) {
   return false;
 }
 
-/* ---- rows --------------------------------------------------------------------- */
+/* ---- rows ---- */
 
 static void add_label(struct planner *p, struct plan_row *row, const char *name,
                       const char *value) {

@@ -21,7 +21,7 @@ static const char *end_name(enum launch_end end) {
   return names[end];
 }
 
-/* ---- reading ------------------------------------------------------------------ */
+/* ---- reading ---- */
 
 struct reading {
   struct arena *arena;
@@ -114,7 +114,7 @@ struct formula_value results_field(const struct results_run *run, const char *na
   return (struct formula_value){0};
 }
 
-/* ---- writing ------------------------------------------------------------------ */
+/* ---- writing ---- */
 
 /* A line that was cut off gets its end, so that the next one is a line of its own. */
 static bool end_last_line(FILE *file) {

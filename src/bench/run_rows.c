@@ -38,7 +38,7 @@ struct worker {
   bool shown, failed;
 };
 
-/* ---- files -------------------------------------------------------------------- */
+/* ---- files ---- */
 
 /* The contents, NUL-terminated, to be freed; NULL if it cannot be read. */
 static char *read_whole(const char *path, size_t *length) {
@@ -82,7 +82,7 @@ static void remove_folder(const char *path) {
   nftw(path, remove_entry, 16, FTW_DEPTH | FTW_PHYS);
 }
 
-/* ---- fingerprints --------------------------------------------------------------- */
+/* ---- fingerprints ---- */
 
 static void hash_text(XXH3_state_t *state, const char *text) {
   if (text != NULL)
@@ -117,7 +117,7 @@ static uint64_t fingerprint_of(struct worker *w, const struct plan_row *row) {
   return fine ? hash | 1 : 0;
 }
 
-/* ---- progress and messages ------------------------------------------------------ */
+/* ---- progress and messages ---- */
 
 static void clear_progress(struct worker *w) {
   if (w->shown)
@@ -161,7 +161,7 @@ static void last_line(const char *path, char *to, size_t room) {
   free(text);
 }
 
-/* ---- figures ------------------------------------------------------------------- */
+/* ---- figures ---- */
 
 struct found { /* what a figure's formula may name: `value`, and the row's labels */
   const struct plan_row *row;
@@ -228,7 +228,7 @@ static char *figures_of_tool(const struct worker *w, const char *path) {
   return json;
 }
 
-/* ---- one run -------------------------------------------------------------------- */
+/* ---- one run ---- */
 
 struct paths { /* of one row */
   char folder[320], out[352], err[352], json[352];
@@ -398,7 +398,7 @@ static enum work_end run_row(struct worker *w, const struct plan_row *row) {
   return record(w, row, &p, &how, load);
 }
 
-/* ---- all of them ------------------------------------------------------------------ */
+/* ---- all of them ---- */
 
 static bool is_done(const struct worker *w, uint32_t i, uint32_t repeat) {
   return w->fingerprint[i] == 0 || results_find(w->done, w->work->plan->rows.at[i].key, repeat,

@@ -32,7 +32,7 @@ struct texts {
   uint32_t n, capacity;
 };
 
-/* ---- what names mean --------------------------------------------------------------- */
+/* ---- what names mean ---- */
 
 static struct formula_value look(const struct formula_scope *scope, const char *name,
                                  size_t length) {
@@ -70,7 +70,7 @@ static double number_of(const struct results_run *run, const char *name) {
   return results_field(run, name, strlen(name)).number;
 }
 
-/* ---- rows and their runs ------------------------------------------------------------ */
+/* ---- rows and their runs ---- */
 
 static void fill_entry(struct show *s, const struct results *results, struct entry *e) {
   e->show = s;
@@ -135,7 +135,7 @@ static const char *ending_of(const struct entry *e) {
   return verdict.kind == FORMULA_TEXT ? verdict.text : "ended";
 }
 
-/* ---- tables ------------------------------------------------------------------------ */
+/* ---- tables ---- */
 
 static void put_value(struct table *table, struct arena *arena, struct formula_value v) {
   if (v.kind == FORMULA_NUMBER)
@@ -341,7 +341,7 @@ void show_tables(const struct show *s, enum table_format format, FILE *out) {
     fputs("]\n", out);
 }
 
-/* ---- charts ------------------------------------------------------------------------ */
+/* ---- charts ---- */
 
 static void add_points(const struct show *s, struct chart_plot *plot, const char *x,
                        const char *y, const char *condition) {
@@ -381,7 +381,7 @@ enum chart_answer show_charts(const struct show *s, FILE *out) {
   return chart_write(&plot, 1, s->relative, out);
 }
 
-/* ---- what must hold ------------------------------------------------------------------ */
+/* ---- what must hold ---- */
 
 uint32_t show_differences(const struct show *s) {
   const struct suite *suite = s->plan->suite;

@@ -87,7 +87,7 @@ static void check_pattern(struct parser *p, const struct suite_cell *cell) {
   regfree(&regex);
 }
 
-/* ---- settings ----------------------------------------------------------------- */
+/* ---- settings ---- */
 
 /* Digits, perhaps with a fraction, then perhaps K, M, G or T; 0: no such thing. */
 static double amount(const char *text, bool unit) {
@@ -132,7 +132,7 @@ static void take_setting(struct parser *p, const struct suite_cell *name,
                                                     : "size such as 512M");
 }
 
-/* ---- lines -------------------------------------------------------------------- */
+/* ---- lines ---- */
 
 static void check_labels(struct parser *p, const struct suite_line *line, struct span whole) {
   for (uint32_t i = 0; i < line->labels.n; i++) {

@@ -30,7 +30,7 @@ static void list_events(struct sim *s) {
     sim_say_end(s);
 }
 
-/* ---- what is before --------------------------------------------------------------------- */
+/* ---- what is before ---- */
 
 static void say_before(struct sim *s, const struct list *list,
                        const struct before_numbers *numbers, enum before_kind kind) {
@@ -78,7 +78,7 @@ static void list_before(struct sim *s) {
   list_free(&list);
 }
 
-/* ---- asking ----------------------------------------------------------------------------- */
+/* ---- asking ---- */
 
 static void help(uint32_t n) {
   if (n > 0)

@@ -47,7 +47,7 @@ struct table {
   uint64_t n_all, n_allowed, n_unexplained;
 };
 
-/* ---- the values ------------------------------------------------------------------------ */
+/* ---- the values ---- */
 
 static void add_value(struct table *t, uint32_t seam, const char *name, const char *words) {
   if (t->n[seam] < MOST)
@@ -75,7 +75,7 @@ static void add_values(struct table *t, uint32_t seam) {
   }
 }
 
-/* ---- trying all ------------------------------------------------------------------------ */
+/* ---- trying all ---- */
 
 static void judge_words(struct arena *arena, const char *words, struct methods_judged *judged) {
   char *argv[MOST_WORDS + 1] = {(char *)(uintptr_t) "cairn", (char *)(uintptr_t) "check"};
@@ -133,7 +133,7 @@ static void count_unexplained(struct table *t, const uint32_t *choice) {
   t->n_unexplained += pairs && judge_choice(t, choice) != 0;
 }
 
-/* ---- the page -------------------------------------------------------------------------- */
+/* ---- the page ---- */
 
 static void print_values(FILE *out, uint32_t seam) {
   struct seams_value v;

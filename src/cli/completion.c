@@ -38,7 +38,7 @@ static bool has_values(uint32_t option) {
          seams_value((enum option)option, 0, &v);
 }
 
-/* ---- bash ------------------------------------------------------------------------------- */
+/* ---- bash ---- */
 
 static void bash_values(FILE *out) {
   fputs("  case $previous in\n", out);
@@ -95,7 +95,7 @@ static void bash(FILE *out) {
         out);
 }
 
-/* ---- zsh -------------------------------------------------------------------------------- */
+/* ---- zsh ---- */
 
 /* Text within single quotes, where brackets and colons mean something to the shell. */
 static void zsh_text(const char *text, FILE *out) {
@@ -149,7 +149,7 @@ static void zsh(FILE *out) {
         out);
 }
 
-/* ---- fish ------------------------------------------------------------------------------- */
+/* ---- fish ---- */
 
 static void fish_text(const char *text, FILE *out) {
   for (; *text != '\0'; text++)

@@ -179,7 +179,7 @@ static bool find_states(struct explore *e) {
   return true;
 }
 
-/* ---- the part that is shown ------------------------------------------------------------ */
+/* ---- the part that is shown ---- */
 
 static bool is_shown(const struct explore *e, uint64_t id) {
   return e->is_around ? id < e->n_measured && e->distance[id] <= e->depth : id < e->n_first;

@@ -150,7 +150,7 @@ void options_help_names(enum option option, FILE *out) {
   fputs(column > 0 ? "\n" : "", out);
 }
 
-/* ---- manual page ---------------------------------------------------------------- */
+/* ---- manual page ---- */
 
 /* Text for troff: hyphens and backslashes escaped, no line may begin with a dot
  * or a quote. */

@@ -78,7 +78,7 @@ static bool analyse(struct facts *f) {
   return true;
 }
 
-/* ---- text ------------------------------------------------------------------------------ */
+/* ---- text ---- */
 
 static void print_location(const struct ir_process *p, uint32_t i) {
   const struct ir_location *location = &p->location[i];
@@ -247,7 +247,7 @@ static void print_text(const struct facts *f) {
   print_groups(shape);
 }
 
-/* ---- JSON ------------------------------------------------------------------------------- */
+/* ---- JSON ---- */
 
 static void json_processes(struct json *json, const struct ir_model *model) {
   json_array(json, "processes", false);
@@ -410,8 +410,7 @@ static void write_object(void *context, FILE *file) {
   json_end(&json);
 }
 
-/* ---- the C text ----------------------------------------------------------------------------
- */
+/* ---- the C text ---- */
 
 static bool print_code(struct facts *f) {
   if (f->actions == NULL)

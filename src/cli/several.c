@@ -61,7 +61,7 @@ bool several_asked(const struct options *o) {
   return o->n_operands > 1 || (o->n_operands == 1 && is_folder(o->operand[0]));
 }
 
-/* ---- one model, in its own process ------------------------------------------------ */
+/* ---- one model, in its own process ---- */
 
 struct texts {
   char *at[TEXTS];
@@ -125,7 +125,7 @@ static void check_one(const struct several *s, const char *path, int to) {
   driver_close(d);
 }
 
-/* ---- and what came of it ----------------------------------------------------------- */
+/* ---- and what came of it ---- */
 
 static bool read_all(int from, void *to, uint64_t bytes) {
   for (char *at = to; bytes > 0;) {
@@ -209,7 +209,7 @@ static bool check_apart(struct several *s, const char *path) {
   return child > 0;
 }
 
-/* ---- the whole ---------------------------------------------------------------------- */
+/* ---- the whole ---- */
 
 /* An error is shown before a violation, and that before a doubt. */
 static enum outcome_verdict verdict_of_all(const struct several *s) {

@@ -33,7 +33,7 @@ static bool run_random(struct sim *s) {
   return true;
 }
 
-/* ---- all of it -------------------------------------------------------------------------- */
+/* ---- all of it ---- */
 
 /* A seed of its own, which is said, so that the run can be had again. */
 static void draw_seed(struct sim *s) {

@@ -220,7 +220,7 @@ static bool open_product(struct show *s) {
                      s->file.claim, s->file.general ? " with several marks" : "");
 }
 
-/* ---- does the model confirm it? -------------------------------------------------------- */
+/* ---- does the model confirm it? ---- */
 
 static bool remember(void *context, uint32_t n, const struct ts_edge *edge,
                      const uint8_t *state, uint32_t length) {

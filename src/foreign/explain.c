@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* ---- who is stuck ----------------------------------------------------------------------- */
+/* ---- who is stuck ---- */
 
 /* The model's function may crash, and is left then: what it tells goes to room that is there
  * before. */
@@ -92,7 +92,7 @@ void foreign_waiters(const struct ts_explain *x, const uint8_t *state, struct ar
     gather(&t, arena, out);
 }
 
-/* ---- values ------------------------------------------------------------------------------ */
+/* ---- values ---- */
 
 #define ELEMENTS_MOST 8u
 

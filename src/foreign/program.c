@@ -41,7 +41,7 @@ static bool write_header(const char *folder) {
   return close(fd) == 0 && done;
 }
 
-/* ---- compiling -------------------------------------------------------------------------- */
+/* ---- compiling ---- */
 
 /* Lines of the text keep their numbers and the name of the file. */
 static void write_text(struct text *text, const struct program_order *order) {
@@ -105,7 +105,7 @@ static bool load(struct program *program, const struct program_order *order,
   return done;
 }
 
-/* ---- opening ---------------------------------------------------------------------------- */
+/* ---- opening ---- */
 
 const void *program_open(struct arena *arena, const struct program_order *order,
                          const char **why, uint32_t *line) {

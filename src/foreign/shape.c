@@ -28,7 +28,7 @@ static bool complain(const struct shaping *s, const char *sentence) {
   return false;
 }
 
-/* ---- whether it is in order ------------------------------------------------------------- */
+/* ---- whether it is in order ---- */
 
 static bool is_name(const char *name) {
   if (name == NULL || (!isalpha((unsigned char)*name) && *name != '_'))
@@ -122,7 +122,7 @@ static bool check_all(struct shaping *s) {
   return check_conditions(s);
 }
 
-/* ---- variables, slots, components ------------------------------------------------------- */
+/* ---- variables, slots, components ---- */
 
 /* Room for what is built byte by byte: there are no more of each than bytes. */
 struct building {
@@ -238,7 +238,7 @@ static void add_changes(struct shaping *s) {
   s->f->changed = changed;
 }
 
-/* ---- actions, faults -------------------------------------------------------------------- */
+/* ---- actions, faults ---- */
 
 static void add_actions(struct shaping *s) {
   const struct cairn_model *m = s->model;

@@ -138,7 +138,7 @@ static uint32_t initial(const struct ts *ts, uint32_t which, uint8_t *row) {
   return b.f->shape.max_bytes;
 }
 
-/* ---- conditions ------------------------------------------------------------------------- */
+/* ---- conditions ---- */
 
 struct asking {
   const struct foreign *f;

@@ -117,7 +117,7 @@ static bool take(struct arena *arena, struct diag *diag, const struct source *so
   return n > 0;
 }
 
-/* ---- models that are no ir -------------------------------------------------------------- */
+/* ---- models that are no ir ---- */
 
 bool language_read_claims(struct arena *arena, struct diag *diag,
                           const struct language_options *how,
@@ -141,7 +141,7 @@ bool language_read_claims(struct arena *arena, struct diag *diag,
   return true;
 }
 
-/* ---- models that are an ir -------------------------------------------------------------- */
+/* ---- models that are an ir ---- */
 
 struct asking {
   const struct language *language;

@@ -21,7 +21,7 @@ const char *cairn_version(void) {
   return CAIRN_VERSION;
 }
 
-/* ---- opening and closing ---------------------------------------------------------------- */
+/* ---- opening and closing ---- */
 
 struct cairn *cairn_open(void) {
   struct cairn *c = calloc(1, sizeof *c);
@@ -65,7 +65,7 @@ void cairn_close(struct cairn *c) {
   free(c);
 }
 
-/* ---- the model -------------------------------------------------------------------------- */
+/* ---- the model ---- */
 
 /* A copy with a NUL after it; NULL: no memory. */
 static char *copy(const char *text, size_t length) {
@@ -128,7 +128,7 @@ int cairn_model_functions(struct cairn *c, const char *name, const struct cairn_
                    (struct given_model){.language = language_named("c"), .functions = model});
 }
 
-/* ---- options ---------------------------------------------------------------------------- */
+/* ---- options ---- */
 
 /* Room for a command line, "cairn check WORDS -- MODEL". */
 struct line {
@@ -216,7 +216,7 @@ int cairn_set(struct cairn *c, const char *option, const char *value) {
   return status;
 }
 
-/* ---- the run ---------------------------------------------------------------------------- */
+/* ---- the run ---- */
 
 void cairn_on_progress(struct cairn *c, int (*call)(void *, const struct cairn_progress *),
                        void *context) {

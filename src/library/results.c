@@ -80,7 +80,7 @@ const char *cairn_run_json(struct cairn *c) {
   return cairn_has_run(c) ? text_of(c, LIBRARY_RUN_JSON, write_run_json) : NULL;
 }
 
-/* ---- figures ---------------------------------------------------------------------------- */
+/* ---- figures ---- */
 
 struct asked {
   const char *name;

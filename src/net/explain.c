@@ -114,7 +114,7 @@ static void waiters(const struct ts_explain *x, const uint8_t *state, struct are
   *out = (struct ts_waiters){1, all};
 }
 
-/* ---- conditions ----------------------------------------------------------------------- */
+/* ---- conditions ---- */
 
 struct tokens {
   const struct explained *model;
@@ -161,7 +161,7 @@ static const char *property(const struct ts_explain *x, uint32_t i, const uint8_
   return t.n == 0 ? NULL : t.text;
 }
 
-/* ---- places that are too full -------------------------------------------------------- */
+/* ---- places that are too full ---- */
 
 /* "q has 255 tokens, and t puts 1 there". */
 static const char *fault(const struct ts_explain *x, const uint8_t *before,

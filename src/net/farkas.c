@@ -84,7 +84,7 @@ static void begin(struct farkas *f, const struct changes *change) {
   }
 }
 
-/* ---- sums -------------------------------------------------------------------------------- */
+/* ---- sums ---- */
 
 static int64_t divisor(int64_t a, int64_t b) {
   while (b != 0) {
@@ -136,8 +136,7 @@ static bool are_neighbours(struct farkas *f, uint32_t a, uint32_t b, uint32_t n)
   return true;
 }
 
-/* ---- transitions --------------------------------------------------------------------------
- */
+/* ---- transitions ---- */
 
 /* The transition by which the sums that have to be made are fewest; TS_NONE: no ray grows. */
 static uint32_t next_transition(struct farkas *f) {
@@ -201,8 +200,7 @@ static void find_rays(struct farkas *f) {
     cut(f, t);
 }
 
-/* ---- bounds -------------------------------------------------------------------------------
- */
+/* ---- bounds ---- */
 
 static void use_ray(const struct farkas *f, const struct ray *ray, uint32_t *bound) {
   uint64_t sum = 0, product;

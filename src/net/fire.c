@@ -55,7 +55,7 @@ static inline bool guards_hold(const struct fire *f, const struct fire_action *a
   return a->n_wide_guards == 0 || wide_guards_hold(f, a, state);
 }
 
-/* ---- one event -------------------------------------------------------------------------- */
+/* ---- one event ---- */
 
 static inline void copy(uint8_t *to, const uint8_t *from, uint32_t bytes) {
   switch (bytes) {
@@ -115,8 +115,7 @@ static inline void emit(const struct fire *f, uint32_t action, const uint8_t *st
   }
 }
 
-/* ---- all events ---------------------------------------------------------------------------
- */
+/* ---- all events ---- */
 
 struct firing {
   const struct fire *f;

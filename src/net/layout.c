@@ -18,8 +18,7 @@ struct laying {
   uint32_t bits;
 };
 
-/* ---- units --------------------------------------------------------------------------------
- */
+/* ---- units ---- */
 
 static int ascending(const void *left, const void *right) {
   uint32_t a = *(const uint32_t *)left, b = *(const uint32_t *)right;
@@ -69,8 +68,7 @@ static void find_units(struct laying *l) {
   }
 }
 
-/* ---- counters
- * --------------------------------------------------------------------------------- */
+/* ---- counters ---- */
 
 /* Bounds of places without a unit, UINT32_MAX where none is found. A set that never grows
  * bounds all of its places at once; the tightest sets are looked for first. In small nets
@@ -124,8 +122,7 @@ static void make_counter(struct laying *l, uint32_t place, uint32_t bound) {
                                       .initial = initial};
 }
 
-/* ---- order and offsets
- * ----------------------------------------------------------------------------- */
+/* ---- order and offsets ---- */
 
 static uint32_t rank(const struct net_slot *slot) {
   return slot->bytes == 4 ? 0 : slot->bytes == 2 ? 1 : slot->is_unit ? 2 : 3;

@@ -20,7 +20,7 @@ struct shaping {
   uint32_t *fault; /* [slot] */
 };
 
-/* ---- variables, slots, components -------------------------------------------------------- */
+/* ---- variables, slots, components ---- */
 
 static const char *slot_name(const struct shaping *s, const struct net_slot *slot) {
   const char *first = s->net->place[slot->place[0]].name;
@@ -115,8 +115,7 @@ static void add_faults(struct shaping *s) {
   s->shape->fault = fault;
 }
 
-/* ---- actions
- * --------------------------------------------------------------------------------- */
+/* ---- actions ---- */
 
 static void add_actions(struct shaping *s) {
   const struct fire *f = s->fire;
@@ -223,8 +222,7 @@ static void add_words(struct shaping *s) {
   s->shape->words = (struct ts_rows){start, item};
 }
 
-/* ---- properties
- * --------------------------------------------------------------------------------- */
+/* ---- properties ---- */
 
 static void add_properties(struct shaping *s, const struct net_options *options) {
   struct ts_property *property =
@@ -262,7 +260,7 @@ static int32_t measure(const struct ts *ts, const uint8_t *state, uint32_t lengt
   return value < INT32_MIN ? INT32_MIN : value > INT32_MAX ? INT32_MAX : (int32_t)value;
 }
 
-/* ---- claims ----------------------------------------------------------------------------- */
+/* ---- claims ---- */
 
 void net_add_claims(struct ts *ts, const struct net_atom *atom, uint32_t n_atoms,
                     const struct claim *claim, uint32_t n_claims) {
@@ -300,8 +298,7 @@ static uint64_t letter(const struct ts *ts, const uint8_t *state, uint32_t lengt
   return found;
 }
 
-/* ---- the model
- * ------------------------------------------------------------------------------------- */
+/* ---- the model ---- */
 
 static uint32_t initial(const struct ts *ts, uint32_t which, uint8_t *row) {
   const struct net_layout *layout = net_model_of(ts)->layout;

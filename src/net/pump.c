@@ -82,7 +82,7 @@ bool pump_repeats(const struct net_model *m, const uint8_t *const low_and_high[2
          !meets_growth(m, low_and_high, &net->reset, t);
 }
 
-/* ---- the search -------------------------------------------------------------------------- */
+/* ---- the search ---- */
 
 static struct node *node_at(const struct tree *t, uint64_t i) {
   return (struct node *)(void *)(t->nodes + i * t->size);

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-/* ---- groups that are not decided yet ---------------------------------------------------- */
+/* ---- groups that are not decided yet ---- */
 
 static uint32_t *lists_of(const struct net_queries *q, struct net_findings *f) {
   return (uint32_t *)(void *)&f->of[q->n];
@@ -62,8 +62,7 @@ static bool is_one_safe(const struct net_queries *q, const uint8_t *state) {
   return true;
 }
 
-/* ---- one query and one marking --------------------------------------------------------------
- */
+/* ---- one query and one marking ---- */
 
 static void look(const struct net_queries *q, const struct net_query *query,
                  struct net_finding *found, uint32_t *lists, const uint8_t *state) {

@@ -52,8 +52,7 @@ struct tables {
   } range;
 };
 
-/* ---- what a transition needs ---------------------------------------------------------------
- */
+/* ---- what a transition needs ---- */
 
 static struct need *need_of(struct tables *t, uint32_t slot) {
   uint32_t i = t->need_of_slot[slot];
@@ -125,8 +124,7 @@ static bool gather(struct tables *t, uint32_t transition) {
   return true;
 }
 
-/* ---- who watches
- * ------------------------------------------------------------------------------- */
+/* ---- who watches ---- */
 
 /* A guess how often the slot has what the transition wants, in parts of 1000. */
 static uint32_t often(const struct net_slot *slot) {
@@ -181,8 +179,7 @@ static void order_actions(struct tables *t) {
     qsort(t->order, f->n_actions, sizeof *t->order, by_key);
 }
 
-/* ---- actions
- * -------------------------------------------------------------------------------------- */
+/* ---- actions ---- */
 
 static void add_guard(struct tables *t, struct fire_action *a, const struct need *need,
                       bool is_watch) {
@@ -253,8 +250,7 @@ static void add_action(struct tables *t, struct fire_action *a, const struct ord
     add_effect(t, a, &t->need.at[i]);
 }
 
-/* ---- ranges
- * ------------------------------------------------------------------------------------------ */
+/* ---- ranges ---- */
 
 /* Where the actions of a slot begin, by value from `from` up to `to`. *at: the first
  * action; moved after the last. */

@@ -23,8 +23,7 @@ struct trim {
   uint32_t *queue;
 };
 
-/* ---- what may fire -------------------------------------------------------------------------
- */
+/* ---- what may fire ---- */
 
 static void index_inputs(struct trim *t) {
   const struct net *net = t->net;
@@ -69,8 +68,7 @@ static void find_live(struct trim *t, const bool *barred, const uint32_t *owner)
         fire(t, owner[k], &n);
 }
 
-/* ---- what changes
- * ---------------------------------------------------------------------------- */
+/* ---- what changes ---- */
 
 /* Both rows ascend by place. */
 static void note_changes(struct trim *t, uint32_t transition) {
@@ -113,8 +111,7 @@ static bool bar(struct trim *t, bool *barred) {
   return any;
 }
 
-/* ---- what is left
- * ------------------------------------------------------------------------------ */
+/* ---- what is left ---- */
 
 static void keep_places(struct trim *t, uint32_t *number) {
   struct net *net = t->net;

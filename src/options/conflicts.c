@@ -11,7 +11,7 @@
 
 #include <string.h>
 
-/* ---- files ------------------------------------------------------------------------- */
+/* ---- files ---- */
 
 /* What writes a file, by its name or to standard output. */
 static const enum option written[] = {OPTION_TRAIL, OPTION_JSON, OPTION_OUTPUT, OPTION_RESULTS,
@@ -66,7 +66,7 @@ static bool check_files(struct options *o) {
   return true;
 }
 
-/* ---- values ------------------------------------------------------------------------ */
+/* ---- values ---- */
 
 static bool check_values(struct options *o) {
   const struct option_value *format = &o->value[OPTION_FORMAT];

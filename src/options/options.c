@@ -53,7 +53,7 @@ const struct command_entry *options_command(enum command command) {
   return &command_table[command];
 }
 
-/* ---- mistakes ---------------------------------------------------------------- */
+/* ---- mistakes ---- */
 
 /* Bytes that could disturb a terminal become "?". */
 bool options_wrong(struct options *o, const char *format, ...) {
@@ -83,7 +83,7 @@ static bool unknown_option(struct options *o, const char *name, int length) {
   return options_wrong(o, "unknown option '--%.40s'", word);
 }
 
-/* ---- values ------------------------------------------------------------------ */
+/* ---- values ---- */
 
 /* Digits only; false also if the number does not fit. *end: after the digits. */
 static bool digits(const char *text, uint64_t *number, const char **end) {
@@ -284,7 +284,7 @@ static bool take_value(struct options *o, enum option option, const char *text) 
   return false;
 }
 
-/* ---- words ------------------------------------------------------------------- */
+/* ---- words ---- */
 
 /* Two commands may have different options of one name: that of this command, or any. */
 static enum option find_option(enum command command, const char *name, size_t length) {
@@ -398,7 +398,7 @@ static void set_defaults(struct options *o) {
   }
 }
 
-/* ---- words ------------------------------------------------------------------------ */
+/* ---- words ---- */
 
 static bool take_words(struct options *o, int argc, char **argv, int at) {
   bool only_operands = false, fine = true;

@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-/* ---- finding out ---------------------------------------------------------------------- */
+/* ---- finding out ---- */
 
 struct process {
   bool moves;
@@ -119,7 +119,7 @@ bool cycle_find(const struct ts *ts, const struct search_trail *trail, struct bu
   return true;
 }
 
-/* ---- showing it ----------------------------------------------------------------------- */
+/* ---- showing it ---- */
 
 const char *cycle_fairness_name(enum search_fairness fairness) {
   return fairness == SEARCH_WEAK ? "weak" : fairness == SEARCH_STRONG ? "strong" : NULL;

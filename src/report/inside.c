@@ -95,7 +95,7 @@ uint32_t inside_action(const struct inside *in, uint32_t i) {
   return in->trace.at[in->step[i] + 3];
 }
 
-/* ---- records ------------------------------------------------------------------------ */
+/* ---- records ---- */
 
 static void print_symbol(const struct ts_shape *shape, uint32_t value, FILE *out) {
   if (value < ts_notes(shape)->n_symbols && ts_notes(shape)->symbol[value] != NULL)

@@ -17,7 +17,7 @@ struct writing {
   uint32_t skip_from, skip_to; /* steps that are left out */
 };
 
-/* ---- parts of a step ------------------------------------------------------------------ */
+/* ---- parts of a step ---- */
 
 static void write_state(struct json *json, const char *key, const struct ts_shape *shape,
                         const uint8_t *state) {
@@ -127,7 +127,7 @@ static void write_propositions(struct writing *w) {
   json_close_array(w->json);
 }
 
-/* ---- the run -------------------------------------------------------------------------- */
+/* ---- the run ---- */
 
 static void write_step(struct writing *w, uint32_t n, const struct ts_edge *edge,
                        const uint8_t *state) {

@@ -42,7 +42,7 @@ struct sequence {
   } sent;
 };
 
-/* ---- rows ----------------------------------------------------------------------------- */
+/* ---- rows ---- */
 
 /* Both halves of a handshake on one line are one arrow: so a line has two marks at most. */
 static void mark(struct sequence *s, uint32_t from, uint32_t to, const char *text) {
@@ -60,7 +60,7 @@ static void end_line(struct sequence *s) {
   s->row.n = 0;
 }
 
-/* ---- columns -------------------------------------------------------------------------- */
+/* ---- columns ---- */
 
 /* By the name of who moves: models in C have no components for their processes. */
 static uint32_t column_of(struct sequence *s, const struct ts_mover *m) {
@@ -76,7 +76,7 @@ static uint32_t column_of(struct sequence *s, const struct ts_mover *m) {
   return s->n_columns++;
 }
 
-/* ---- steps ---------------------------------------------------------------------------- */
+/* ---- steps ---- */
 
 static void send(struct sequence *s, const struct inside_note *note) {
   struct message *m = ARENA_PUSH(s->arena, &s->sent);

@@ -21,7 +21,7 @@
 
 #define STEPS_COLUMNS 96 /* where there is no terminal */
 
-/* ---- wrapped lists of values ------------------------------------------------------- */
+/* ---- wrapped lists of values ---- */
 
 struct list {
   const struct steps *steps;
@@ -123,7 +123,7 @@ void steps_state(const struct steps *steps, const uint8_t *state, bool full) {
   list_end(&list);
 }
 
-/* ---- steps ----------------------------------------------------------------------- */
+/* ---- steps ---- */
 
 const char *steps_mover(const struct ts_shape *shape, const struct ts_mover *m) {
   if (m->name != NULL)

@@ -11,7 +11,7 @@
 
 #include <string.h>
 
-/* ---- writing ----------------------------------------------------------------- */
+/* ---- writing ---- */
 
 static void write_escaped(FILE *out, const char *text) {
   for (const unsigned char *c = (const unsigned char *)text; *c != '\0'; c++)
@@ -79,7 +79,7 @@ void trailfile_write(FILE *out, const struct trailfile *trail) {
   fprintf(out, " %s\nend\n", error->in_last_event ? "in" : "after");
 }
 
-/* ---- reading ----------------------------------------------------------------- */
+/* ---- reading ---- */
 
 struct reader {
   struct arena *arena;

@@ -20,7 +20,7 @@ void value_number(const struct ts_shape *shape, const struct ts_field *field, in
     snprintf(text, size, "%lld", (long long)number);
 }
 
-/* ---- channels ----------------------------------------------------------------------- */
+/* ---- channels ---- */
 
 /* <1, red>, or 1 where a message has one field. */
 static void message_text(const struct ts_shape *shape, const struct ts_channel *c, uint32_t i,
@@ -59,7 +59,7 @@ static void channel_text(const struct ts_shape *shape, const struct ts_channel *
   snprintf(text + used, size - used, "]");
 }
 
-/* ---- all of a state ------------------------------------------------------------------- */
+/* ---- all of a state ---- */
 
 bool value_read(const struct ts_shape *shape, uint32_t slot, const uint8_t *state,
                 struct value *out) {

@@ -8,7 +8,7 @@
 
 #define WHY_TEXT 700u /* longest text about one process; more is cut */
 
-/* ---- finding out ---------------------------------------------------------------------- */
+/* ---- finding out ---- */
 
 struct finding {
   const struct ts *ts;
@@ -87,7 +87,7 @@ bool why_find(const struct ts *ts, const struct search_error *error, struct budg
   return why->is_stuck || why->values != NULL;
 }
 
-/* ---- showing it ----------------------------------------------------------------------- */
+/* ---- showing it ---- */
 
 /* The label of where a process is, or NULL: its control location has only a line. */
 static const char *label_of(const struct ts_waiter *w) {
@@ -208,7 +208,7 @@ void why_print(const struct why *why, const struct steps *steps) {
     print_waiter(&why->waiters.at[i], &widths, steps);
 }
 
-/* ---- as JSON -------------------------------------------------------------------------- */
+/* ---- as JSON ---- */
 
 static void write_place(struct json *json, const struct ts_place *place) {
   json_string(json, "file", place->file);

@@ -140,7 +140,7 @@ static void comback_prefetch(const struct store_work *work, const uint64_t *hash
     index_prefetch(&s->index, store_hash(s->hash_mask, hash[i]));
 }
 
-/* ---- looking up -------------------------------------------------------------------- */
+/* ---- looking up ---- */
 
 /* A row that is looked up. */
 struct sought {
@@ -307,7 +307,7 @@ static void comback_find(struct store_work *work, struct rows *rows, uint32_t fr
   look_up(own_of(work), rows, from, to);
 }
 
-/* ---- storing ----------------------------------------------------------------------- */
+/* ---- storing ---- */
 
 /* Whether a state that was stored for a row before is this row. */
 static inline bool is_fresh_same(const void *context, uint64_t state) {
@@ -390,7 +390,7 @@ static uint32_t comback_put(struct store_work *work, struct rows *rows, uint32_t
   return to;
 }
 
-/* ---- the rest ---------------------------------------------------------------------- */
+/* ---- the rest ---- */
 
 static uint32_t comback_get(struct store_work *work, uint64_t ref, uint8_t *row) {
   struct store *s = work->store;

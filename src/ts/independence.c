@@ -109,7 +109,7 @@ void independence_close(struct independence *ind) {
   budget_free(ind->budget, BUDGET_OTHER, ind, sizeof *ind);
 }
 
-/* ---- rows ---------------------------------------------------------------------------- */
+/* ---- rows ---- */
 
 static void take_out(uint64_t *row, const struct turned *turned, uint32_t item) {
   for (uint32_t i = turned->start[item]; i < turned->start[item + 1]; i++)

@@ -59,7 +59,7 @@ static void fail(struct unmatched *u) {
   u->stop_before = clock_stop_by(&u->stop);
 }
 
-/* ---- bytes ------------------------------------------------------------------------------ */
+/* ---- bytes ---- */
 
 static void put_bytes(const struct unmatched *u, uint8_t *row, const uint8_t *bytes) {
   for (uint32_t i = 0; i < u->n_ranges; bytes += u->range[i++].n)
@@ -75,7 +75,7 @@ static void take_bytes(const struct unmatched *u, uint8_t *row, uint8_t *bytes) 
   }
 }
 
-/* ---- states that were met ---------------------------------------------------------------- */
+/* ---- states that were met ---- */
 
 static uint64_t hash_entry(const struct unmatched *u, uint64_t at) {
   const uint8_t *state = u->entries + at + u->n_bytes + 1;
@@ -162,8 +162,7 @@ static const uint8_t *whole(struct unmatched *u, const uint8_t *state, uint32_t 
   return u->full;
 }
 
-/* ---- the ts -------------------------------------------------------------------------------
- */
+/* ---- the ts ---- */
 
 static uint32_t unmatched_initial(const struct ts *ts, uint32_t which, uint8_t *row) {
   struct unmatched *u = unmatched_of(ts);
@@ -256,8 +255,7 @@ static uint64_t unmatched_marks(const struct ts *ts, const uint8_t *state, uint3
   return ts_code(inner)->marks(inner, whole(u, state, length), length, event);
 }
 
-/* ---- opening ------------------------------------------------------------------------------
- */
+/* ---- opening ---- */
 
 static void take_over(struct unmatched *u, const struct ts *inner) {
   struct ts_code *code = &u->forward.code;

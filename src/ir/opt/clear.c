@@ -11,9 +11,7 @@
 
 #include <string.h>
 
-/* ---- forwards: what may be anything but zero
- * --------------------------------------------------
- */
+/* ---- forwards: what may be anything but zero ---- */
 
 static void after_effects(const struct dead *d, uint64_t *set, const struct ir_edge *e) {
   for (uint32_t i = 0; i < e->n_effects; i++)
@@ -79,8 +77,7 @@ static void find_dirty(struct dead *d) {
   }
 }
 
-/* ---- edges ---------------------------------------------------------------------------------
- */
+/* ---- edges ---- */
 
 /* The first variable of a set from number `i` on, or d->n. */
 static uint32_t next_variable(const struct dead *d, const uint64_t *set, uint32_t i) {

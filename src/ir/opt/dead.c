@@ -30,8 +30,7 @@
 #define DEAD_MOST_BITS       (1u << 24)
 #define DEAD_LEAST_VARIABLES 256u
 
-/* ---- the variables of a template ------------------------------------------------------------
- */
+/* ---- the variables of a template ---- */
 
 static bool is_run(const struct ir_model *m, const struct ir_process *p) {
   for (uint32_t i = 0; i < m->n_processes; i++)
@@ -137,9 +136,7 @@ void dead_end(struct dead *d) {
     d->place[d->variable[i]->variable] = 0;
 }
 
-/* ---- backwards: what is live
- * ------------------------------------------------------------------
- */
+/* ---- backwards: what is live ---- */
 
 static void read_operation(const struct dead *d, uint64_t *set, const struct ir_operation *o);
 
@@ -273,8 +270,7 @@ bool dead_begin(struct dead *d, const struct ir_process *p) {
   return true;
 }
 
-/* ---- facts for a test ---------------------------------------------------------------------
- */
+/* ---- facts for a test ---- */
 
 struct unreads {
   struct ts_unread *at;

@@ -40,7 +40,7 @@ struct merge {
   bool has_timeout;
 };
 
-/* ---- what nobody else can notice ------------------------------------------------------- */
+/* ---- what nobody else can notice ---- */
 
 /* The facts of the model where claims are properties, too. */
 static const struct ts_control *control_with_claims(const struct ir_model *m,
@@ -101,8 +101,7 @@ static bool is_quiet_there(const struct merge *m, uint32_t location) {
   return c->first_step[location] < c->first_step[location + 1];
 }
 
-/* ---- the control graph of a template ------------------------------------------------------
- */
+/* ---- the control graph of a template ---- */
 
 struct graph {
   const struct ir_process *process;
@@ -289,7 +288,7 @@ static bool apply_rule(const struct merge *m, struct graph *g) {
   return unfair;
 }
 
-/* ---- edges --------------------------------------------------------------------------- */
+/* ---- edges ---- */
 
 /* A handshake takes control away from its sender, whatever the flags say. */
 static bool gives_control(const struct ir_model *m, const struct ir_edge *e) {
@@ -355,8 +354,7 @@ bool ir_merge(struct ir_model *model, const struct ir_actions *actions,
   return model->n_merged > 0;
 }
 
-/* ---- facts for a test ---------------------------------------------------------------------
- */
+/* ---- facts for a test ---- */
 
 static uint32_t quiet_of_seat(const struct ir_model *m, uint32_t number,
                               const struct ir_seat *seat, const struct graph *g,

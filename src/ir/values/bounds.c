@@ -36,7 +36,7 @@ struct finding { /* one action, done on sets */
   bool changed;
 };
 
-/* ---- which slots ----------------------------------------------------------------------- */
+/* ---- which slots ---- */
 
 /* Slots that a target or a reference may be: n from the first one on. */
 static struct ts_range reach(const struct ir_expr *e, const struct values *index) {
@@ -77,8 +77,7 @@ static void note_writers(const struct ir_action *action, const struct small_step
   }
 }
 
-/* ---- what is known in the midst of an action -----------------------------------------------
- */
+/* ---- what is known in the midst of an action ---- */
 
 static const struct ir_move *mover_of(const struct ir_action *action, uint32_t process) {
   for (uint32_t i = 0; i < action->n_moves; i++)
@@ -165,8 +164,7 @@ static struct values may_be(struct finding *f, const struct ir_expr *e) {
   return outcomes_of(f->outcomes, e->kind, &a, &b);
 }
 
-/* ---- guards -------------------------------------------------------------------------------
- */
+/* ---- guards ---- */
 
 /* The slot, if it is certain which one it is; or TS_NONE. */
 static uint32_t certain_slot(struct finding *f, const struct ir_expr *e) {
@@ -209,8 +207,7 @@ static bool assume(struct finding *f, const struct ir_expr *e) {
   return truth.low != 0 || truth.high != 0;
 }
 
-/* ---- steps ---------------------------------------------------------------------------------
- */
+/* ---- steps ---- */
 
 /* All that the slot's type has, for a set that grows too much. */
 static void give_up(struct bounds *b, uint32_t slot, struct values *set) {
@@ -378,8 +375,7 @@ static void do_action(struct finding *f, const struct small_steps *steps, bool *
   }
 }
 
-/* ---- all ----------------------------------------------------------------------------------
- */
+/* ---- all ---- */
 
 static void begin_variable(struct bounds *b, const struct ir_variable *v) {
   for (uint32_t i = 0; !v->is_const && i < v->length; i++) {

@@ -39,7 +39,7 @@ static struct ir_variable *own_variable(const struct making *m, struct ir_variab
   return i < p->n_variables ? m->process->variable[i] : v;
 }
 
-/* ---- expressions ----------------------------------------------------------------------- */
+/* ---- expressions ---- */
 
 static struct ir_expr *copy(const struct making *m, const struct ir_expr *e) {
   struct ir_expr *own = ARENA_NEW(m->arena, struct ir_expr);
@@ -154,7 +154,7 @@ bool apart_is_unseen(const struct ir_expr *e) {
   return apart_is_unseen(e->a) || apart_is_unseen(e->b) || apart_is_unseen(ir_third(e));
 }
 
-/* ---- edges ----------------------------------------------------------------------------- */
+/* ---- edges ---- */
 
 static struct ir_expr *const *own_list(struct making *m, struct ir_expr *const *list,
                                        uint32_t n) {
@@ -202,7 +202,7 @@ static const struct ir_edge *own_edges(struct making *m, bool *is_checked) {
   return edge;
 }
 
-/* ---- seats ----------------------------------------------------------------------------- */
+/* ---- seats ---- */
 
 static struct ir_variable **own_variables(const struct making *m) {
   const struct ir_process *p = m->seat->process;
@@ -280,7 +280,7 @@ static void make_seat(struct making *m, const struct ir_seat *seat, uint32_t num
   as->is_checked = is_checked;
 }
 
-/* ---- all ------------------------------------------------------------------------------- */
+/* ---- all ---- */
 
 static struct ir_variable *live_variable(const struct ir_model *m) {
   static const struct ir_type byte = {.name = "byte", .bits = 8, .is_signed = false};

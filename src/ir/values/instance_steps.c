@@ -36,7 +36,7 @@ bool seat_is_long(const struct apart *a, uint32_t action) {
          (move->edge->operation != NULL && may_have(a, action, false));
 }
 
-/* ---- steps that both cuts have --------------------------------------------------------- */
+/* ---- steps that both cuts have ---- */
 
 static bool is_stored(const struct ir_expr *target) {
   return target->kind == IR_VARIABLE || target->kind == IR_ELEMENT;
@@ -141,7 +141,7 @@ static void effects(struct making *m, const struct apart *a, const struct ir_eff
 
 static const struct birth backward = {false, TS_NONE}, anybody = {true, TS_NONE};
 
-/* ---- to go backward ------------------------------------------------------------------- */
+/* ---- to go backward ---- */
 
 static struct small_steps steps_of(const struct apart *a, uint32_t action) {
   struct making m = {.arena = a->whole->arena};
@@ -187,7 +187,7 @@ const struct small_steps *seat_starts(const struct apart *a) {
   return steps;
 }
 
-/* ---- all that may happen --------------------------------------------------------------- */
+/* ---- all that may happen ---- */
 
 struct all {
   const struct apart *a;

@@ -57,7 +57,7 @@ static uint64_t may_have(const struct search *s, uint32_t number) {
   return pairs_get(s->p, current(s), number);
 }
 
-/* ---- what an action does to pairs ------------------------------------------------------- */
+/* ---- what an action does to pairs ---- */
 
 /* The value of that bit goes with all of the set, and they with it. */
 static void add(struct search *s, uint32_t bit, const uint64_t *set) {
@@ -99,8 +99,7 @@ static void end_of_action(struct search *s) {
   }
 }
 
-/* ---- going through an action ---------------------------------------------------------------
- */
+/* ---- going through an action ---- */
 
 /* Goes on at a step, or with the guards. */
 static void go_on(struct search *s, uint32_t at);
@@ -218,7 +217,7 @@ static enum outcome change_count(struct search *s, uint32_t at) {
   return GOES_ON;
 }
 
-/* ---- processes that come and go ---------------------------------------------------------- */
+/* ---- processes that come and go ---- */
 
 /* Goes on where so many live; then it is another number. */
 static enum outcome change_live(struct search *s, uint32_t at, int32_t from, int32_t to) {
@@ -392,8 +391,7 @@ static void do_action(struct search *s) {
   holes_take_back(&s->row, mark);
 }
 
-/* ---- all ------------------------------------------------------------------------------------
- */
+/* ---- all ---- */
 
 static void begin_variable(struct search *s, const struct ir_variable *v) {
   for (uint32_t i = 0; !v->is_const && i < v->length; i++)

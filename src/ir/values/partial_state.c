@@ -5,7 +5,7 @@
 
 #include "base/bits.h"
 
-/* ---- the row -------------------------------------------------------------------------- */
+/* ---- the row ---- */
 
 int32_t holes_value(const struct holes *w, uint32_t slot) {
   return (int32_t)ts_value(&w->shape->slot[slot], w->at);
@@ -52,7 +52,7 @@ void holes_take_back(struct holes *w, uint32_t mark) {
   }
 }
 
-/* ---- expressions ----------------------------------------------------------------------- */
+/* ---- expressions ---- */
 
 uint32_t holes_slot(const struct holes *w, const struct ir_expr *e) {
   const struct ir_variable *v = e->variable;

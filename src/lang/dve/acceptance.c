@@ -24,7 +24,7 @@ static struct ir_expr *at_any(struct dve_lower *l, struct ir_process *p, const b
   return any;
 }
 
-/* ---- accepting states ------------------------------------------------------------------- */
+/* ---- accepting states ---- */
 
 static struct ir_expr *accepting(struct dve_lower *l) {
   struct ir_expr *any = NULL;
@@ -39,7 +39,7 @@ static struct ir_expr *accepting(struct dve_lower *l) {
   return any;
 }
 
-/* ---- of every kind ---------------------------------------------------------------------- */
+/* ---- of every kind ---- */
 
 struct acceptances {
   struct dve_lower *l;

@@ -44,7 +44,7 @@ struct property {
   } faults;
 };
 
-/* ---- conditions ------------------------------------------------------------------------- */
+/* ---- conditions ---- */
 
 /* The atom of a condition, among those of this claim. */
 static uint32_t atom_of(struct property *p, struct ir_expr *condition) {
@@ -69,7 +69,7 @@ static bool cube_of(struct property *p, struct ir_expr *condition, struct claim_
   return true;
 }
 
-/* ---- as written ------------------------------------------------------------------------- */
+/* ---- as written ---- */
 
 static void add_copy(struct property *p, struct acceptance_part part, bool accepts) {
   const uint32_t n = part.n == 0 ? 1 : part.n;
@@ -232,7 +232,7 @@ static void take(struct property *p, struct claim *claim) {
   claim->fault = p->faults.at;
 }
 
-/* ---- simplified ------------------------------------------------------------------------- */
+/* ---- simplified ---- */
 
 static void simplify(struct property *p, struct claim *claim) {
   struct buchi_edges edges = {0};

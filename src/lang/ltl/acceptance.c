@@ -58,7 +58,7 @@ bool acceptance_and(struct arena *arena, struct acceptance *a, const struct acce
   return true;
 }
 
-/* ---- parts ------------------------------------------------------------------------------ */
+/* ---- parts ---- */
 
 /* Adds a clause, unless another implies it, in place of those that it implies. */
 static void add_clause(struct acceptance_part *p, uint64_t clause) {

@@ -77,8 +77,7 @@ bool alternating_product(const struct alternating *a, const struct alternating_m
   return true;
 }
 
-/* ---- expansion ------------------------------------------------------------------------------
- */
+/* ---- expansion ---- */
 
 static const struct alternating_moves *expand(struct build *b, const struct core *f);
 
@@ -204,8 +203,7 @@ static const struct alternating_moves *expand(struct build *b, const struct core
   return plain(b, f, moves);
 }
 
-/* ---- the whole ------------------------------------------------------------------------------
- */
+/* ---- the whole ---- */
 
 /* Numbers all parts of f, the parts of a part first. */
 static void collect(struct build *b, const struct core *f, const struct core **state) {

@@ -177,8 +177,7 @@ const struct core *core_many(struct core_set *set, enum core_op op, uint32_t n,
   return intern(set, &(struct core){.op = op, .n = kept, .of = list.at});
 }
 
-/* ---- from formulas as they were written ----------------------------------------------------
- */
+/* ---- from formulas as they were written ---- */
 
 static const struct core *pair_of(struct core_set *set, enum core_op op, const struct core *a,
                                   const struct core *b) {
@@ -254,8 +253,7 @@ const struct core *core_of(struct core_set *set, const struct ltl_node *f, bool 
   return convert(set, f).is[negated];
 }
 
-/* ---- negation ------------------------------------------------------------------------------
- */
+/* ---- negation ---- */
 
 static const struct core *negate(struct core_set *set, const struct core *f) {
   const struct core *of[2];

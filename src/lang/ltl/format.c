@@ -67,8 +67,7 @@ static uint64_t state_marks(const struct buchi *b, uint32_t s) {
   return b->state_marks && b->first[s] < b->first[s + 1] ? b->edge[b->first[s]].marks : 0;
 }
 
-/* ---- text ----------------------------------------------------------------------------------
- */
+/* ---- text ---- */
 
 static void print_count(FILE *out, uint32_t n, const char *what) {
   fprintf(out, "%u %s%s", n, what, n == 1 ? "" : "s");
@@ -100,8 +99,7 @@ void format_text(FILE *out, const struct format_automaton *a) {
   }
 }
 
-/* ---- Graphviz -------------------------------------------------------------------------------
- */
+/* ---- Graphviz ---- */
 
 /* What is printed into a quoted string of DOT, by way of a stream of its own. */
 static void print_quoted(FILE *out, const struct format_automaton *a, struct label l) {
@@ -139,8 +137,7 @@ void format_dot(FILE *out, const struct format_automaton *a) {
   fputs("}\n", out);
 }
 
-/* ---- never claims ---------------------------------------------------------------------------
- */
+/* ---- never claims ---- */
 
 static bool is_accepting(const struct buchi *b, uint32_t s) {
   return b->first[s] < b->first[s + 1] && (b->n_marks == 0 || state_marks(b, s) != 0);

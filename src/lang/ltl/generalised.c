@@ -60,7 +60,7 @@ static uint32_t state_of(struct build *b, const uint64_t *set) {
   return b->n - 1;
 }
 
-/* ---- moves of a set --------------------------------------------------------------------- */
+/* ---- moves of a set ---- */
 
 /* [] <> f */
 static bool is_repeated(const struct alternating *a, uint32_t q) {
@@ -150,7 +150,7 @@ static bool moves_of(struct build *b, const uint64_t *set, struct alternating_mo
   return join_members(b, set, suspended, false, out);
 }
 
-/* ---- marks ------------------------------------------------------------------------------ */
+/* ---- marks ---- */
 
 static bool has_mark(const struct alternating *a, uint32_t q,
                      const struct alternating_move *move) {

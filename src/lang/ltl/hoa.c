@@ -73,8 +73,7 @@ static bool read_expression(struct reader *r, struct hoa_label *out) {
   return hoa_label_read(&labels, out);
 }
 
-/* ---- the header ----------------------------------------------------------------------------
- */
+/* ---- the header ---- */
 
 static bool read_states(struct reader *r) {
   return expect_number(r, HOA_STATES + 1, &r->n_states,
@@ -198,8 +197,7 @@ static bool read_header(struct reader *r) {
   return true;
 }
 
-/* ---- the body ------------------------------------------------------------------------------
- */
+/* ---- the body ---- */
 
 /* {0 2}: adds these sets. */
 static bool read_sets(struct reader *r, uint64_t *in) {
@@ -319,8 +317,7 @@ static bool read_body(struct reader *r) {
   return true;
 }
 
-/* ---- the automaton --------------------------------------------------------------------------
- */
+/* ---- the automaton ---- */
 
 /* Several initial states: one more, which has the edges of all. */
 static uint32_t initial_state(struct reader *r, uint32_t *n_states) {

@@ -84,7 +84,7 @@ static struct ltl_node *join(struct parser *p, enum ltl_op op, const struct ltl_
   return NULL;
 }
 
-/* ---- expressions ------------------------------------------------------------------------ */
+/* ---- expressions ---- */
 
 /* Whether an expression ends before this token. */
 static bool ends_expression(struct ltl_token t) {
@@ -190,7 +190,7 @@ static struct ltl_node *parse_expression(struct parser *p, struct ltl_token last
   return make_atom(p, span_of(p, first.begin, last.end));
 }
 
-/* ---- operators -------------------------------------------------------------------------- */
+/* ---- operators ---- */
 
 static struct ltl_node *parse_operand(struct parser *p);
 

@@ -86,8 +86,7 @@ static void part(struct rewrite *r, const struct core *f, enum core_op op, uint3
   }
 }
 
-/* ---- next ----------------------------------------------------------------------------------
- */
+/* ---- next ---- */
 
 /* X f = f if f is alternating; such parts of an and (an or) are moved out. */
 static const struct core *make_next(struct rewrite *r, const struct core *a) {
@@ -104,8 +103,7 @@ static const struct core *make_next(struct rewrite *r, const struct core *a) {
   return a->op == CORE_AND ? make_and(r, &out) : make_or(r, &out);
 }
 
-/* ---- until ---------------------------------------------------------------------------------
- */
+/* ---- until ---- */
 
 /* Before b holds, b does not: so what !b implies need not be asked of a, and what implies b
  * is no way to wait. */
@@ -224,8 +222,7 @@ static const struct core *make_until(struct rewrite *r, const struct core *a,
   return simpler != NULL ? simpler : core_pair(r->set, CORE_UNTIL, a, b);
 }
 
-/* ---- and -----------------------------------------------------------------------------------
- */
+/* ---- and ---- */
 
 /* <> c && (c R d) is d U (c && d): d holds up to where c does, and that comes. NULL: the two
  * formulas are no such pair. */
@@ -316,8 +313,7 @@ static const struct core *make_and(struct rewrite *r, const struct list *of) {
   return f;
 }
 
-/* ---- whole formulas ------------------------------------------------------------------------
- */
+/* ---- whole formulas ---- */
 
 static const struct core *simplify(struct rewrite *r, const struct core *f);
 

@@ -109,7 +109,7 @@ static uint32_t first_equal(const struct relation *r, uint32_t s) {
   return s;
 }
 
-/* ---- forward and backward --------------------------------------------------------------- */
+/* ---- forward and backward ---- */
 
 /* Whether all that is accepted from edge e on is from edge f on, too. */
 static bool is_as_good(const struct relation *r, const struct buchi_edge *f,
@@ -187,7 +187,7 @@ struct buchi *simulation_backward(const struct buchi *b) {
   return turn(by_relation(&r));
 }
 
-/* ---- by language ------------------------------------------------------------------------ */
+/* ---- by language ---- */
 
 /* The state in the lowest component that has the same language as s, or s. */
 static uint32_t stand_in(const struct relation *r, const struct components *c, uint32_t s) {

@@ -121,7 +121,7 @@ bool stutter_is_invariant(const struct buchi *yes, const struct buchi *no) {
   return compare(yes, no) == STUTTER_INVARIANT;
 }
 
-/* ---- one automaton ---------------------------------------------------------------------- */
+/* ---- one automaton ---- */
 
 /* The one run of a word is not accepted if it comes to an end, or leaves a mark behind: a copy
  * of the automaton for each mark, without the edges that have it, is entered from the first

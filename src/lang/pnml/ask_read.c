@@ -62,7 +62,7 @@ static bool take(struct parse *p, const char *text) {
   return true;
 }
 
-/* ---- names ------------------------------------------------------------------------------ */
+/* ---- names ---- */
 
 static bool is_known(struct parse *p, const char *name) {
   const struct ask *a = p->ask;
@@ -226,8 +226,7 @@ static const struct net_term *read_fireable(struct parse *p) {
   return node_named(p, from, name, by_id, false);
 }
 
-/* ---- expressions ---------------------------------------------------------------------------
- */
+/* ---- expressions ---- */
 
 static const struct net_term *read_number(struct parse *p) {
   const char *from = p->at;

@@ -71,7 +71,7 @@ uint32_t colours_index(struct colours *c, uint32_t place, uint64_t mask) {
   return t->index.n - 1;
 }
 
-/* ---- all colours of a place -------------------------------------------------------------- */
+/* ---- all colours of a place ---- */
 
 static void grow_table(struct colours *c, struct colours_table *t) {
   uint32_t room = t->room == 0 ? 4 : 2 * t->room;
@@ -117,8 +117,7 @@ void colours_mark(struct colours *c, uint32_t number) {
   *ARENA_PUSH(c->arena, &c->queue) = number;
 }
 
-/* ---- the indices ---------------------------------------------------------------------------
- */
+/* ---- the indices ---- */
 
 static void chain(const struct colours *c, const struct colours_table *t, struct index *index,
                   uint32_t position) {

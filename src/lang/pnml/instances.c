@@ -26,8 +26,7 @@ uint32_t instances_value(const struct symmetric_cell *cell, const uint32_t *bind
   return cell->part != NULL ? cell->part->part[value] : value;
 }
 
-/* ---- sums under a binding ------------------------------------------------------------------
- */
+/* ---- sums under a binding ---- */
 
 static void add_arc(struct instances *b, struct colours *c, uint32_t place,
                     const uint32_t *cell, int64_t weight) {
@@ -129,8 +128,7 @@ void instances_transition(struct instances *b, struct colours *c, uint32_t trans
   *ARENA_PUSH(b->net->arena, &b->instance) = instance;
 }
 
-/* ---- names
- * ------------------------------------------------------------------------------------- */
+/* ---- names ---- */
 
 /* Appends a value; cut where there is no more room. */
 static void name_value(char *text, size_t size, const struct symmetric_sort *sort,
@@ -203,8 +201,7 @@ static bool transition_names_differ(const struct symmetric_net *net) {
   return true;
 }
 
-/* ---- order
- * --------------------------------------------------------------------------------------- */
+/* ---- order ---- */
 
 static int compare_rows(const uint32_t *a, const uint32_t *b, uint32_t n) {
   for (uint32_t i = 0; i < n; i++)
@@ -230,8 +227,7 @@ static int by_transition(const void *left, const void *right, void *context) {
   return compare_rows(a->binding, b->binding, build->net->transition[a->transition].n_cells);
 }
 
-/* ---- the net
- * --------------------------------------------------------------------------------------- */
+/* ---- the net ---- */
 
 static bool too_large(struct instances *b, struct span span, const char *what,
                       const char *name) {

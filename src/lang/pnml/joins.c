@@ -6,8 +6,7 @@
 
 #include <string.h>
 
-/* ---- atoms and conjuncts ------------------------------------------------------------------
- */
+/* ---- atoms and conjuncts ---- */
 
 /* Where nothing is taken away, each row asks for its tokens. A row with `all` asks for
  * many colours, and binds nothing. */
@@ -44,8 +43,7 @@ void joins_open(struct joins_transition *t, struct arena *arena,
     add_conjuncts(t, arena, transition->condition);
 }
 
-/* ---- choosing steps
- * -------------------------------------------------------------------------- */
+/* ---- choosing steps ---- */
 
 struct joining {
   struct joins *plan;

@@ -40,7 +40,7 @@ struct label labels_find(const struct xml_node *element, unsigned where,
   return (struct label){NULL, element, true};
 }
 
-/* ---- numbers ----------------------------------------------------------------------------- */
+/* ---- numbers ---- */
 
 uint32_t labels_number(struct labels *l, struct label label, uint32_t fallback) {
   int64_t value = 0;
@@ -156,7 +156,7 @@ uint32_t labels_rank(struct labels *l, const struct xml_node *transition) {
   return 1 + priority_of(l, transition);
 }
 
-/* ---- the account ------------------------------------------------------------------------- */
+/* ---- the account ---- */
 
 /* Each sentence is said once. */
 static void warn(struct labels *l, const struct xml_node *node, const char *sentence) {

@@ -42,8 +42,7 @@ static const struct xml_node *only_child(struct queries *q, const struct xml_nod
   return NULL;
 }
 
-/* ---- state formulas ------------------------------------------------------------------------
- */
+/* ---- state formulas ---- */
 
 static const struct net_term *read_state(struct queries *, const struct xml_node *);
 
@@ -133,8 +132,7 @@ static const struct net_term *read_state(struct queries *q, const struct xml_nod
   return fail(q, node, "'%s' is not supported in a state formula", node->name);
 }
 
-/* ---- formulas
- * ---------------------------------------------------------------------------------- */
+/* ---- formulas ---- */
 
 static bool is_one_of(const struct xml_node *node, const char *const *name, size_t n) {
   for (size_t i = 0; i < n; i++)
@@ -166,7 +164,7 @@ static bool is_path(const struct xml_node *node) {
   return is_one_of(node, temporal, sizeof temporal / sizeof *temporal) || has_path(node);
 }
 
-/* ---- formulas about runs ---------------------------------------------------------------- */
+/* ---- formulas about runs ---- */
 
 struct path {
   struct queries *q;

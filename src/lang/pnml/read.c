@@ -40,7 +40,7 @@ struct pages {
   struct symmetric_net *net;
 };
 
-/* ---- gathering -------------------------------------------------------------------------- */
+/* ---- gathering ---- */
 
 static void gather_node(struct pages *p, const struct xml_node *element, enum node_kind kind,
                         bool is_place) {
@@ -93,8 +93,7 @@ static void gather_all_declarations(struct pages *p, const struct xml_node *page
       gather_all_declarations(p, at);
 }
 
-/* ---- references ---------------------------------------------------------------------------
- */
+/* ---- references ---- */
 
 /* The place or transition of this id, by way of references; NULL after an error. */
 static const struct node *follow(struct pages *p, const struct xml_node *from, const char *id) {
@@ -132,8 +131,7 @@ static void check_references(struct pages *p) {
   }
 }
 
-/* ---- places and transitions
- * ------------------------------------------------------------------ */
+/* ---- places and transitions ---- */
 
 /* Names are shown on one line each. */
 static const char *without_control(struct pages *p, const char *name) {
@@ -238,8 +236,7 @@ static void read_transition(struct pages *p, const struct node *node) {
     transition->condition = reader_condition(&p->reader, condition, transition);
 }
 
-/* ---- arcs
- * ---------------------------------------------------------------------------------------- */
+/* ---- arcs ---- */
 
 /* The row of its type; NULL after an error. */
 static const struct dialect *type_of(struct pages *p, const struct xml_node *element) {
@@ -321,7 +318,7 @@ static void read_arc(struct pages *p, const struct xml_node *element) {
   }
 }
 
-/* ---- final markings ---------------------------------------------------------------------- */
+/* ---- final markings ---- */
 
 /* Editors write an empty marking where there is no final one. */
 static void add_final(struct pages *p, const struct net_arc *at, uint32_t n) {
@@ -362,8 +359,7 @@ static void read_finals(struct pages *p) {
         reader_fail(&p->reader, at, "this place must be inside a <marking>");
 }
 
-/* ---- the whole
- * --------------------------------------------------------------------------------------- */
+/* ---- the whole ---- */
 
 static const char *type_refused(const char *type) {
   if (type == NULL || *type == '\0' || dialect_find(AS_NET_TYPE, type) != NULL)

@@ -43,7 +43,7 @@ static const char *named(const struct xml_node *node) {
   return name == NULL ? "" : name;
 }
 
-/* ---- basic sorts -------------------------------------------------------------------- */
+/* ---- basic sorts ---- */
 
 static struct symmetric_sort *make_basic(struct reader *r, uint32_t n) {
   struct symmetric_sort *sort = ARENA_NEW(r->arena, struct symmetric_sort);
@@ -157,7 +157,7 @@ bool reader_value(struct reader *r, const struct xml_node *node,
   return true;
 }
 
-/* ---- partitions ------------------------------------------------------------------------ */
+/* ---- partitions ---- */
 
 static bool read_part(struct reader *r, const struct xml_node *element, uint32_t number,
                       const struct symmetric_sort *of, uint32_t *part) {
@@ -216,7 +216,7 @@ static const struct symmetric_sort *read_partition(struct reader *r,
   return sort;
 }
 
-/* ---- sorts of any kind ------------------------------------------------------------------- */
+/* ---- sorts of any kind ---- */
 
 static const struct symmetric_sort *read_product(struct reader *r,
                                                  const struct xml_node *node) {
@@ -291,8 +291,7 @@ const struct symmetric_sort *reader_sort(struct reader *r, const struct xml_node
   return NULL;
 }
 
-/* ---- declarations ---------------------------------------------------------------------------
- */
+/* ---- declarations ---- */
 
 static void note_sort(struct reader *r, const struct xml_node *node) {
   const char *id = xml_attribute(node, "id");

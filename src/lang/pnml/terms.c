@@ -40,7 +40,7 @@ static bool one_cell(const struct term *t, struct symmetric_sum *sum,
   return true;
 }
 
-/* ---- the smallest terms --------------------------------------------------------------- */
+/* ---- the smallest terms ---- */
 
 static bool read_constant(const struct term *t, const struct xml_node *node,
                           struct symmetric_sum *sum) {
@@ -105,8 +105,7 @@ static bool read_everything(const struct term *t, const struct xml_node *node,
   return true;
 }
 
-/* ---- operators -----------------------------------------------------------------------------
- */
+/* ---- operators ---- */
 
 /* The one operand, a row of one cell that is no `all`. */
 static bool read_one(const struct term *t, const struct xml_node *node,
@@ -201,8 +200,7 @@ static bool read_tuple(const struct term *t, const struct xml_node *node,
   return true;
 }
 
-/* ---- numbers of tokens
- * ------------------------------------------------------------------------ */
+/* ---- numbers of tokens ---- */
 
 static bool is_same(const struct symmetric_sort *a, const struct symmetric_sort *b) {
   if (a == b)

@@ -49,8 +49,7 @@ struct unfolding {
   uint32_t tries; /* partial bindings, counted for polling */
 };
 
-/* ---- values
- * ---------------------------------------------------------------------------------- */
+/* ---- values ---- */
 
 /* As it is compared: ranges of integers by what is written. */
 static int64_t compared(const struct symmetric_cell *cell, const uint32_t *binding) {
@@ -85,8 +84,7 @@ static bool holds(const struct symmetric_condition *c, const uint32_t *binding) 
   }
 }
 
-/* ---- joining
- * ------------------------------------------------------------------------------------ */
+/* ---- joining ---- */
 
 /* Matches an atom with a colour; binds what is not in `bound`, and adds it. */
 static bool match(struct unfolding *u, const struct joins_atom *atom, const uint32_t *colour,
@@ -175,8 +173,7 @@ static void run(struct unfolding *u, uint32_t t, const struct joins *plan, uint3
   instances_transition(&u->build, &u->colours, t, u->binding);
 }
 
-/* ---- what becomes active
- * ---------------------------------------------------------------------------- */
+/* ---- what becomes active ---- */
 
 static void activate(struct unfolding *u, uint32_t number) {
   colours_activate(&u->colours, number);
@@ -196,8 +193,7 @@ static void activate(struct unfolding *u, uint32_t number) {
   }
 }
 
-/* ---- before the first colour
- * ---------------------------------------------------------------------------- */
+/* ---- before the first colour ---- */
 
 static bool holds_all(const struct unfolding *u, const struct joins_transition *t) {
   for (uint32_t i = 0; i < t->conjunct.n; i++)

@@ -45,7 +45,7 @@ struct reader {
   } name[XML_NAMES];
 };
 
-/* ---- where in the text ------------------------------------------------------------ */
+/* ---- where in the text ---- */
 
 /* Offset of what libxml2 is at. Wrong, but within the text, if the text is not UTF-8. */
 static uint32_t offset_now(const struct reader *r) {
@@ -71,7 +71,7 @@ static void fail_at(struct reader *r, uint32_t at, const char *message) {
   r->library.xmlStopParser(r->parser);
 }
 
-/* ---- names and text ---------------------------------------------------------------- */
+/* ---- names and text ---- */
 
 static const char *keep(struct reader *r, const xmlChar *text, size_t length) {
   return arena_text(r->arena, (const char *)text, length);
@@ -126,7 +126,7 @@ static void keep_text(struct reader *r) {
   r->n_text = 0;
 }
 
-/* ---- elements ------------------------------------------------------------------------ */
+/* ---- elements ---- */
 
 static bool is_skipped(const xmlChar *name) {
   static const char *const skipped[] = {"graphics", "placeHolder"};
@@ -212,7 +212,7 @@ static void end_element(void *context, const xmlChar *name, const xmlChar *prefi
     r->depth--;
 }
 
-/* ---- what is refused -------------------------------------------------------------------- */
+/* ---- what is refused ---- */
 
 static void refuse_entity(void *context, const xmlChar *name, int type, const xmlChar *public,
                           const xmlChar *system, xmlChar *content) {
@@ -257,8 +257,7 @@ static void note_error(void *context, XML_REPORTED *error) {
   fail_at(r, at, said);
 }
 
-/* ---- the whole ----------------------------------------------------------------------------
- */
+/* ---- the whole ---- */
 
 static int give_text(void *context, char *buffer, int length) {
   struct reader *r = context;

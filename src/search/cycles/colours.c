@@ -70,8 +70,7 @@ bool paint_pass(struct paint *c, struct sink *sink) {
   return true;
 }
 
-/* ---- when the states move -----------------------------------------------------------------
- */
+/* ---- when the states move ---- */
 
 /* The path by its hashes, as long as the old store gives its states. */
 static bool hash_path(struct paint *c) {

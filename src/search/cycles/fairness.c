@@ -43,7 +43,7 @@ struct fair {
 
 #define NO_BIT 255u
 
-/* ---- goals ----------------------------------------------------------------------------- */
+/* ---- goals ---- */
 
 uint32_t fair_processes(const struct ts_shape *shape) {
   uint32_t n = 0;
@@ -102,7 +102,7 @@ static uint64_t goals_of(void *context, uint64_t i, const uint8_t *row, uint32_t
          (f->kind == SEARCH_WEAK ? disabled_in(f, i, row, length) : 0);
 }
 
-/* ---- weak ------------------------------------------------------------------------------ */
+/* ---- weak ---- */
 
 struct collection {
   struct fair *fair;
@@ -131,7 +131,7 @@ uint64_t fair_collect(struct fair *f, struct region *r, uint64_t from, uint64_t 
   return goals;
 }
 
-/* ---- the region as a graph ------------------------------------------------------------- */
+/* ---- the region as a graph ---- */
 
 static bool add_arc(void *context, uint64_t from, uint64_t to, const uint8_t *row,
                     uint32_t length, const struct ts_edge *edge) {
@@ -187,8 +187,7 @@ void fair_forget(struct fair *f, struct region *r) {
   r->outside = NULL;
 }
 
-/* ---- strong -------------------------------------------------------------------------------
- */
+/* ---- strong ---- */
 
 static uint64_t first_of(const void *context, uint64_t state) {
   const struct fair *f = context;
@@ -282,8 +281,7 @@ static bool judge_strong(struct fair *f, struct fair_cycle *cycle) {
   return found;
 }
 
-/* ---- all ----------------------------------------------------------------------------------
- */
+/* ---- all ---- */
 
 bool fair_judge(struct fair *f, struct region *r, struct fair_cycle *cycle) {
   *cycle = (struct fair_cycle){0, fair_goals(f)};

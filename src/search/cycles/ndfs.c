@@ -52,8 +52,7 @@ static struct claim_part part_of(const struct ndfs *d, const uint8_t *state) {
                          : d->part[ts_product_state(state)];
 }
 
-/* ---- a cycle ------------------------------------------------------------------------------
- */
+/* ---- a cycle ---- */
 
 /* The path, then an event if there is one, then those of the second search if it is at work,
  * then the event of row i, whose state is cyan. */
@@ -80,8 +79,7 @@ static bool note_cycle(struct ndfs *d, const struct ts_event *after, bool nested
   return fine;
 }
 
-/* ---- the second search --------------------------------------------------------------------
- */
+/* ---- the second search ---- */
 
 static bool enter_red(struct ndfs *d, const struct ts_edge *edge, const uint8_t *row,
                       uint64_t ref) {
@@ -175,8 +173,7 @@ static bool search_red(struct ndfs *d, const struct ts_event *after, const struc
   return fine;
 }
 
-/* ---- the path of the first search ---------------------------------------------------------
- */
+/* ---- the path of the first search ---- */
 
 static bool entered(void *context, const struct open *top, const struct rows *rows, uint32_t i,
                     bool *keep) {
@@ -239,8 +236,7 @@ static bool left(void *context, const struct open *top) {
          search_red(d, NULL, &(struct ts_edge){.length = top->length}, top->row, name);
 }
 
-/* ---- the engine ---------------------------------------------------------------------------
- */
+/* ---- the engine ---- */
 
 static void close_ndfs(struct worker *w) {
   struct ndfs *d = w->engine_own;

@@ -54,8 +54,7 @@ struct owcty {
   struct region region;
 };
 
-/* ---- arcs, as they are found --------------------------------------------------------------
- */
+/* ---- arcs, as they are found ---- */
 
 static bool fired(void *context, const struct open *open, uint32_t from, bool more) {
   struct owcty *d = context;
@@ -112,8 +111,7 @@ static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32
   return to;
 }
 
-/* ---- the set ------------------------------------------------------------------------------
- */
+/* ---- the set ---- */
 
 static size_t set_bytes(const struct owcty *d) {
   return (d->states / 64 + 1) * sizeof(uint64_t);
@@ -210,8 +208,7 @@ static uint64_t narrow(struct owcty *d) {
   return left;
 }
 
-/* ---- a cycle ------------------------------------------------------------------------------
- */
+/* ---- a cycle ---- */
 
 static uint64_t first_of(const void *context, uint64_t state) {
   const struct owcty *d = context;
@@ -306,8 +303,7 @@ static bool find_cycle(struct owcty *d) {
   return fine;
 }
 
-/* ---- the engine ---------------------------------------------------------------------------
- */
+/* ---- the engine ---- */
 
 static void run_owcty(struct worker *w) {
   struct owcty *d = w->engine_own;

@@ -21,8 +21,7 @@ void region_close(struct region *r) {
   r->row = NULL;
 }
 
-/* ---- the events of a state ----------------------------------------------------------------
- */
+/* ---- the events of a state ---- */
 
 bool region_expand(struct region *r, uint64_t i, region_visit *visit, void *context) {
   struct worker *w = r->worker;
@@ -53,8 +52,7 @@ bool region_expand(struct region *r, uint64_t i, region_visit *visit, void *cont
   return !r->stopped;
 }
 
-/* ---- ways ---------------------------------------------------------------------------------
- */
+/* ---- ways ---- */
 
 bool region_add(struct region *r, struct region_way *way, struct ts_event event) {
   if (way->n == way->room) {

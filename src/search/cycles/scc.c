@@ -106,8 +106,7 @@ static uint64_t number_of(const struct scc *d, uint64_t ref) {
   return d->worker->search->store_kind->bits(d->worker->store, ref);
 }
 
-/* ---- a cycle ------------------------------------------------------------------------------
- */
+/* ---- a cycle ---- */
 
 static uint64_t region_name(void *context, uint64_t i) {
   const struct scc *d = context;
@@ -177,7 +176,7 @@ static bool note_cycle(struct scc *d, uint64_t start, uint64_t goals) {
   return fine || w->search->stop;
 }
 
-/* ---- fairness -------------------------------------------------------------------------- */
+/* ---- fairness ---- */
 
 /* Adds the goals of the states that were not surveyed, in the components from this root up,
  * which are strongly connected together. */
@@ -253,8 +252,7 @@ static void look_early(struct scc *d) {
     probe(d);
 }
 
-/* ---- the path -----------------------------------------------------------------------------
- */
+/* ---- the path ---- */
 
 static bool entered(void *context, const struct open *top, const struct rows *rows, uint32_t i,
                     bool *keep) {
@@ -322,8 +320,7 @@ static bool left(void *context, const struct open *top) {
   return fine || d->worker->search->stop;
 }
 
-/* ---- the engine ---------------------------------------------------------------------------
- */
+/* ---- the engine ---- */
 
 static void close_scc(struct worker *w) {
   struct scc *d = w->engine_own;

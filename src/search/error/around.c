@@ -35,7 +35,7 @@ void around_close(struct around *a) {
     a->kind->close(a->store);
 }
 
-/* ---- single states ---------------------------------------------------------------------- */
+/* ---- single states ---- */
 
 static void set_row(struct around *a, const uint8_t *state, uint32_t length) {
   rows_set(&a->rows, state, length, hash_raw(a->worker->search->hash, state, length));
@@ -56,7 +56,7 @@ uint32_t around_find(struct around *a, const uint8_t *state, uint32_t length) {
   return a->rows.answer[0] == STORE_OLD ? (uint32_t)a->rows.ref[0] : AROUND_NONE;
 }
 
-/* ---- their events ----------------------------------------------------------------------- */
+/* ---- their events ---- */
 
 /* Successors of the state in the row. */
 static bool add_rows(struct around *a, uint32_t length) {

@@ -62,8 +62,7 @@ static void release(const struct nearest *d, void *at, size_t item) {
   budget_free(d->budget, BUDGET_OTHER, at, (d->around->n + 1) * item);
 }
 
-/* ---- the way to a state ------------------------------------------------------------------
- */
+/* ---- the way to a state ---- */
 
 static void find_ways(struct nearest *d) {
   const struct around *a = d->around;
@@ -122,8 +121,7 @@ bool nearest_stem(const struct around *a, const uint32_t *state, uint32_t n,
   return found;
 }
 
-/* ---- by accepting events -----------------------------------------------------------------
- */
+/* ---- by accepting events ---- */
 
 /* The node on the way to u, in its component, that is nearest from v, and how far that is;
  * AROUND_NONE: none is near enough for a lasso that is shorter. */
@@ -203,8 +201,7 @@ static void look_back(struct nearest *d) {
   }
 }
 
-/* ---- by places ---------------------------------------------------------------------------
- */
+/* ---- by places ---- */
 
 /* The best so far: n events, of which the last one leads from a place back to where the cycle
  * begins. */
@@ -251,7 +248,7 @@ static void go_round(struct nearest *d, uint32_t begins) {
   }
 }
 
-/* ---- components ------------------------------------------------------------------------ */
+/* ---- components ---- */
 
 static uint64_t first_of(const void *around, uint64_t state) {
   return around_first(around, state);

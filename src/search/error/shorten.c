@@ -48,7 +48,7 @@ static uint32_t begins(const struct shorten *d) {
   return d->trail->n_events - d->trail->n_cycle;
 }
 
-/* ---- along the lasso -------------------------------------------------------------------- */
+/* ---- along the lasso ---- */
 
 static bool add_initial(void *context, uint32_t n, const struct ts_edge *edge,
                         const uint8_t *state, uint32_t length) {
@@ -79,7 +79,7 @@ static bool replay(struct shorten *d, walk_step *step) {
   return walk_replay(d->search->ts, d->trail, &d->search->worker->walk, step, d);
 }
 
-/* ---- what is known ---------------------------------------------------------------------- */
+/* ---- what is known ---- */
 
 static bool look_for_lasso(struct shorten *d) {
   struct search_trail *trail = d->trail;
@@ -140,7 +140,7 @@ static void shorten_lasso(struct shorten *d) {
   budget_free(d->search->budget, BUDGET_OTHER, d->state, states);
 }
 
-/* ---- paths ------------------------------------------------------------------------------ */
+/* ---- paths ---- */
 
 /* True if the error occurs in a known state; *last is then the event that fails, if any. */
 static bool has_error(struct shorten *d, uint64_t state, struct ts_event *last) {

@@ -95,7 +95,7 @@ void shortage_note_fired(struct shortage *s, uint32_t node) {
   once_set_bits(s->once, at->ref, once_bits(s->once, at->ref) | SHORTAGE_FIRED);
 }
 
-/* ---- open states ------------------------------------------------------------------- */
+/* ---- open states ---- */
 
 /* Whether a state with these bits is open and was not fired; by levels, one of the level in
  * hand. */
@@ -155,7 +155,7 @@ static uint64_t drop_open(struct shortage *s, uint64_t n) {
   return dropped;
 }
 
-/* ---- closed states ----------------------------------------------------------------- */
+/* ---- closed states ---- */
 
 /* The hook: a node leaves the tree. Of those closed before there was a shortage the state is a
  * candidate already, or gone. */

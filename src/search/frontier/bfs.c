@@ -111,7 +111,7 @@ static bool bfs_ready(struct frontier *f, bool flush, struct open_range *range) 
   return true;
 }
 
-/* ---- levels ------------------------------------------------------------------------ */
+/* ---- levels ---- */
 
 /* The level of a state: the last one whose first state does not come after it. */
 static uint64_t level_of(const struct frontier *f, uint64_t number) {
@@ -179,7 +179,7 @@ static void count_back_edges(struct frontier *f, const struct open_range *range)
   }
 }
 
-/* ---- the queue --------------------------------------------------------------------- */
+/* ---- the queue ---- */
 
 static bool bfs_add(struct frontier *f, uint32_t node) {
   struct search_figures *figures = f->config.figures;
@@ -286,7 +286,7 @@ static uint64_t bfs_first_open(const struct frontier *f) {
   return f->queue.keeps == QUEUE_NOTHING ? f->queue.head : STORE_NONE;
 }
 
-/* ---- when the states move ---------------------------------------------------------- */
+/* ---- when the states move ---- */
 
 static bool becomes_packed(const struct frontier *f, const struct store_kind *to) {
   return f->queue.keeps == QUEUE_NAMES && (to->has & STORE_HANDLES) == 0;
@@ -346,7 +346,7 @@ static bool bfs_use(struct frontier *f, const struct store_kind *kind,
   return !f->failed;
 }
 
-/* ---- the rest ---------------------------------------------------------------------- */
+/* ---- the rest ---- */
 
 static bool bfs_rests(const struct frontier *f) {
   return f->root_done && f->rows.batch.n == 0 && !f->partial && f->done.n == 0;

@@ -27,7 +27,7 @@ static inline bool is_frame(struct pile_record record) {
   return record.kind & 1;
 }
 
-/* ---- what records consist of ------------------------------------------------------- */
+/* ---- what records consist of ---- */
 
 /* Returns the place after what it wrote. */
 static inline uint8_t *write_state(const struct stack *s, const uint8_t *row, uint32_t length,
@@ -88,7 +88,7 @@ static inline uint32_t read_state(const struct stack *s, const uint8_t *at, cons
   return length;
 }
 
-/* ---- opening ----------------------------------------------------------------------- */
+/* ---- opening ---- */
 
 bool stack_open(struct stack *s, const struct stack_config *config) {
   *s = (struct stack){.config = *config};
@@ -113,7 +113,7 @@ void stack_close(struct stack *s) {
   budget_free(budget, BUDGET_OPEN, s->anchor, ts_stride(s->config.shape));
 }
 
-/* ---- records are put --------------------------------------------------------------- */
+/* ---- records are put ---- */
 
 uint8_t *stack_make_room(struct stack *s) {
   uint8_t *at = NULL;
@@ -177,7 +177,7 @@ bool stack_put_cursor(struct stack *s, struct ts_event cursor) {
   return true;
 }
 
-/* ---- and taken --------------------------------------------------------------------- */
+/* ---- and taken ---- */
 
 void stack_lift_anchor(struct stack *s, struct pile_record top) {
   const uint8_t *at = top.at + s->action_bytes + (top.kind & CHOICE ? sizeof(uint32_t) : 0);

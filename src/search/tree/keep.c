@@ -13,7 +13,7 @@
 /* One of that many parts of the budget: what a store takes, it never gives back. */
 enum { RESERVE = 8 };
 
-/* ---- the watch --------------------------------------------------------------------- */
+/* ---- the watch ---- */
 
 static void tell_matched(const struct tdtree *nodes, const struct rows *rows, uint32_t from,
                          uint32_t to) {
@@ -108,7 +108,7 @@ static uint64_t path(struct search *s, uint64_t number, struct ts_event *event) 
                           : tdtree_path(&s->tree->nodes, tdtree_node(number), event);
 }
 
-/* ---- opening ----------------------------------------------------------------------- */
+/* ---- opening ---- */
 
 bool tree_begin_forgetting(struct tree *tree) {
   struct search *s = tree->worker->search;
@@ -197,7 +197,7 @@ void tree_close(struct search *s) {
   s->tree = NULL;
 }
 
-/* ---- room -------------------------------------------------------------------------- */
+/* ---- room ---- */
 
 static void return_reserve(struct tree *tree) {
   if (tree->reserve > 0)
@@ -269,7 +269,7 @@ void tree_look(struct worker *w) {
     save_memory(tree);
 }
 
-/* ---- the rest ---------------------------------------------------------------------- */
+/* ---- the rest ---- */
 
 static bool add_to_order(void *context, uint32_t node) {
   struct worker *w = context;

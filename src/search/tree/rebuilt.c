@@ -57,7 +57,7 @@ struct store {
   struct extra extra;      /* by ref */
 };
 
-/* ---- opening ----------------------------------------------------------------------- */
+/* ---- opening ---- */
 
 static struct cached *place_at(const struct store *s, uint64_t place) {
   return (struct cached *)(void *)(s->cache + place * (sizeof(struct cached) + s->stride));
@@ -128,7 +128,7 @@ void rebuilt_attach(struct tdtree *tree) {
   tree->work->store->tree = tree;
 }
 
-/* ---- rebuilding -------------------------------------------------------------------- */
+/* ---- rebuilding ---- */
 
 /* The anchor of each run of `apart` numbers is at an irregular place in it, or paths whose
  * numbers grow in equal steps could miss all anchors. */
@@ -217,7 +217,7 @@ static uint32_t rebuilt_get(struct store_work *work, uint64_t ref, uint8_t *row)
   return state->length;
 }
 
-/* ---- looking up and storing -------------------------------------------------------- */
+/* ---- looking up and storing ---- */
 
 struct sought {
   struct store *store;
@@ -282,7 +282,7 @@ static uint32_t rebuilt_put(struct store_work *work, struct rows *rows, uint32_t
   return to;
 }
 
-/* ---- whole states ------------------------------------------------------------------ */
+/* ---- whole states ---- */
 
 /* A place for a packed state of that many bytes, which vacant_add() can take back. */
 static bool take_place(struct store *s, uint32_t bytes, uint64_t *id) {
@@ -344,7 +344,7 @@ bool rebuilt_release(struct tdtree *tree) {
   return s->removed.reuses;
 }
 
-/* ---- the rest ---------------------------------------------------------------------- */
+/* ---- the rest ---- */
 
 static uint64_t rebuilt_bits(const struct store_work *work, uint64_t ref) {
   return extra_get(&work->store->extra, ref);

@@ -46,7 +46,7 @@ uint64_t back_distance(const struct back *b, uint64_t state, uint64_t most) {
   return distance;
 }
 
-/* ---- anchors ----------------------------------------------------------------------- */
+/* ---- anchors ---- */
 
 /* Whether the next state, reached from this one, becomes an anchor. */
 static bool is_anchor(const struct back *b, uint64_t parent) {
@@ -59,7 +59,7 @@ static bool is_anchor(const struct back *b, uint64_t parent) {
   return back_distance(b, parent, apart - 1) >= apart - 1;
 }
 
-/* ---- adding ------------------------------------------------------------------------ */
+/* ---- adding ---- */
 
 bool back_make(struct back *b, struct back_way way, uint32_t bytes, struct back_next *next) {
   *next = (struct back_next){.edge.parent = BACKEDGES_NONE, .whole = true};
@@ -104,7 +104,7 @@ void back_shed(struct back *b, uint64_t first) {
     vectors_release(&b->window, first - b->window_from);
 }
 
-/* ---- the rest ---------------------------------------------------------------------- */
+/* ---- the rest ---- */
 
 uint64_t back_reserved(const struct back *b) {
   return vectors_reserved(&b->whole) + events_reserved(&b->events) +

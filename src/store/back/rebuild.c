@@ -26,7 +26,7 @@ enum {
   MOST_WANTS = 1 << 14
 };
 
-/* ---- opening ----------------------------------------------------------------------- */
+/* ---- opening ---- */
 
 static uint64_t bytes_of_nodes(uint64_t room) {
   return room * (sizeof(struct rebuild_node) + sizeof(uint64_t) + 2 * sizeof(uint32_t));
@@ -114,7 +114,7 @@ void rebuild_keep(struct rebuild *r, uint64_t state, const uint8_t *packed, uint
   memcpy(c->packed + state % c->places * c->room, packed, bytes);
 }
 
-/* ---- one state --------------------------------------------------------------------- */
+/* ---- one state ---- */
 
 static const uint8_t *find_known(const struct rebuild *r, uint64_t state) {
   const uint8_t *packed = back_known(r->back, state);
@@ -208,7 +208,7 @@ enum rebuild_answer rebuild_is(struct rebuild *r, uint64_t state, const uint8_t 
   return same ? REBUILD_SAME : REBUILD_OTHER;
 }
 
-/* ---- gathering --------------------------------------------------------------------- */
+/* ---- gathering ---- */
 
 static uint32_t *slot_of(const struct rebuild *r, uint64_t state) {
   uint64_t at = state * UINT64_C(0x9E3779B97F4A7C15) >> 32;
@@ -271,7 +271,7 @@ bool rebuild_add(struct rebuild *r, uint64_t state, uint32_t row) {
   return true;
 }
 
-/* ---- walking ----------------------------------------------------------------------- */
+/* ---- walking ---- */
 
 /* A node whose children are all linked becomes its parent's child. */
 static void link_node(struct rebuild *r, uint32_t i) {

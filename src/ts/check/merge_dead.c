@@ -71,7 +71,7 @@ static void complain(struct facts *f, const char *what, uint32_t action, const u
                     (long long)value(f, i, state));
 }
 
-/* ---- quiet steps ------------------------------------------------------------------------ */
+/* ---- quiet steps ---- */
 
 static bool is_of(const struct ts_quiet *q, const struct ts_edge *edge) {
   return edge->event.action - q->first < q->n;
@@ -203,7 +203,7 @@ static void check_quiet(struct facts *f, const struct ts_quiet *q, const uint8_t
   }
 }
 
-/* ---- dead variables --------------------------------------------------------------------- */
+/* ---- dead variables ---- */
 
 /* Writes to each slot that is dead in the state: zero, or some number of its bits. Returns
  * whether there is any. */
@@ -263,7 +263,7 @@ static void check_unread(struct facts *f, const uint8_t *state, uint32_t length)
   }
 }
 
-/* ---- the decorator ---------------------------------------------------------------------- */
+/* ---- the decorator ---- */
 
 static void check_state(struct facts *f, const uint8_t *state, uint32_t length) {
   if (!fill(f, &f->here, state, length))

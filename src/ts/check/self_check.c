@@ -27,7 +27,7 @@ static bool same_edge(const struct ts_edge *a, const struct ts_edge *b) {
          (a->kind == TS_MODEL_ERROR || (a->length == b->length && a->changed == b->changed));
 }
 
-/* ---- one state, one successor ------------------------------------------------------ */
+/* ---- one state, one successor ---- */
 
 /* Whether the type's bits hold the value. */
 static bool fits(const struct ts_slot *slot, int64_t value) {
@@ -119,7 +119,7 @@ static bool check_successor(struct check *check, const uint8_t *state, uint32_t 
          check_writes(check, state, edge, row);
 }
 
-/* ---- other ways to the same successors ----------------------------------------------- */
+/* ---- other ways to the same successors ---- */
 
 /* Each event alone, by the cursor, and where the cursor is afterwards. */
 static bool check_single(struct check *check, const uint8_t *state, uint32_t length,
@@ -178,7 +178,7 @@ static bool check_skip(struct check *check, const uint8_t *state, uint32_t lengt
   return check_call(check, (struct ts_event){0, 0}, check->skip, &check->there.batch, 0, false);
 }
 
-/* ---- the decorated functions ------------------------------------------------------------- */
+/* ---- the decorated functions ---- */
 
 /* The search knows the decorator as constant; what is remembered is not. */
 static struct check *check_of(const struct ts *ts) {
@@ -312,8 +312,7 @@ static int32_t check_ends(const struct ts *ts, const uint8_t *state, uint32_t le
   return ts_code(check->inner)->ends(check->inner, state, length);
 }
 
-/* ---- opening --------------------------------------------------------------------------------
- */
+/* ---- opening ---- */
 
 static size_t skip_bytes(const struct ts_shape *shape) {
   return BITS_WORDS(shape->n_actions) * sizeof(uint64_t);

@@ -28,7 +28,7 @@ struct walk {
   struct product_ways *ways;
 };
 
-/* ---- variables -------------------------------------------------------------------------- */
+/* ---- variables ---- */
 
 /* By slot: whether a change of the claim may write it. */
 static const bool *written(struct arena *arena, const struct ts_shape *s,
@@ -83,7 +83,7 @@ void product_own_put(const struct product_own *own, const uint8_t *value, uint8_
   }
 }
 
-/* ---- the walk --------------------------------------------------------------------------- */
+/* ---- the walk ---- */
 
 static bool fail(const struct walk *w, uint32_t fault) {
   if (w->ways->fault == TS_NONE)

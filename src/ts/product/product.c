@@ -73,7 +73,7 @@ static const struct claim_edge *edge_of(const struct product *p, uint32_t state,
   return &p->automaton->edge[p->automaton->first[state] + k];
 }
 
-/* ---- what the automaton reads ----------------------------------------------------------- */
+/* ---- what the automaton reads ---- */
 
 static uint32_t readable_edges(const struct product *p, uint32_t state, uint64_t letter,
                                uint16_t *edge) {
@@ -106,7 +106,7 @@ static uint64_t product_marks(const struct ts *ts, const uint8_t *state, uint32_
   return k < ways.n ? ways.at[k].marks : 0;
 }
 
-/* ---- successors ------------------------------------------------------------------------- */
+/* ---- successors ---- */
 
 /* Row i after those that are there. */
 static uint8_t *row_at(const struct step *s, uint32_t i) {
@@ -345,7 +345,7 @@ static int32_t product_successors(const struct ts *ts, const uint8_t *state, uin
   return steps_of(&s, cursor, skip);
 }
 
-/* ---- the rest of the door --------------------------------------------------------------- */
+/* ---- the rest of the door ---- */
 
 static uint32_t product_initial(const struct ts *ts, uint32_t which, uint8_t *row) {
   const struct product *p = product_of(ts);

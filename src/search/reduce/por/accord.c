@@ -29,7 +29,7 @@ struct elements {
   uint32_t index[RELATED_KEYS];
 };
 
-/* ---- keys -------------------------------------------------------------------------------- */
+/* ---- keys ---- */
 
 static bool is_key(const struct related_key *key, uint32_t slot, int32_t offset) {
   return key->slot == slot && key->offset == offset;
@@ -102,7 +102,7 @@ static struct elements elements_of(const struct related_keys *keys, uint32_t num
   return e;
 }
 
-/* ---- guards ------------------------------------------------------------------------------ */
+/* ---- guards ---- */
 
 static void open_guard(struct related *r, struct alter *a, uint32_t guard,
                        const struct elements *e) {
@@ -167,7 +167,7 @@ static void make_guard(struct related *r, const struct touchers *t, uint64_t *ro
   }
 }
 
-/* ---- steps ------------------------------------------------------------------------------- */
+/* ---- steps ---- */
 
 /* How a step touches an item, of the elements that it picks only these. */
 static unsigned ways_of(const struct ts_control *c, uint32_t step, const struct ts_touch *touch,
@@ -265,7 +265,7 @@ static void make_waits(struct related *r, const struct touchers *t, uint64_t *wa
   }
 }
 
-/* ---- all --------------------------------------------------------------------------------- */
+/* ---- all ---- */
 
 static uint64_t *row_of(const struct related *r, const struct related_rows *rows, uint32_t i) {
   return rows->at + (size_t)i * r->words;

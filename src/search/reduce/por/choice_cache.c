@@ -16,7 +16,7 @@ enum {
   SHARE = 16       /* one part in so many of the budget is taken at most */
 };
 
-/* ---- opening ----------------------------------------------------------------------------- */
+/* ---- opening ---- */
 
 /* What is taken for all that is kept, in bytes. */
 #define ROOM                                                                                   \
@@ -117,7 +117,7 @@ static void begin_anew(struct recall *r) {
   memset(r->by_events, 0, EVENTS * sizeof *r->by_events);
 }
 
-/* ---- how often something is known -------------------------------------------------------- */
+/* ---- how often something is known ---- */
 
 static void count(struct recall_rate *rate, bool known) {
   rate->known += known;
@@ -127,7 +127,7 @@ static void count(struct recall_rate *rate, bool known) {
   rate->asked = rate->known = 0;
 }
 
-/* ---- who is where ------------------------------------------------------------------------ */
+/* ---- who is where ---- */
 
 #define MIX 0x9E3779B97F4A7C15u
 
@@ -188,7 +188,7 @@ void recall_keep_guesses(struct recall *r, const uint32_t *guess, uint32_t n) {
   r->n_numbers += n;
 }
 
-/* ---- which events ------------------------------------------------------------------------ */
+/* ---- which events ---- */
 
 static bool is_same(const struct recall *r, const struct recall_events *it,
                     const struct ts_edge *edge, uint32_t n) {
@@ -225,7 +225,7 @@ static void find_events(struct recall *r, const struct ts_edge *edge, uint32_t n
   r->at = *first = ++r->n_events;
 }
 
-/* ---- questions --------------------------------------------------------------------------- */
+/* ---- questions ---- */
 
 /* From a question by its answer to the next one, or 0. */
 static uint32_t next_of(const struct recall *r, uint32_t at, uint32_t answer) {

@@ -36,7 +36,7 @@ struct making {
   uint64_t work;
 };
 
-/* ---- memory ------------------------------------------------------------------------ */
+/* ---- memory ---- */
 
 static size_t where_bytes(const struct making *m) {
   return (size_t)m->n_shared * TS_TOUCH_WAYS * m->conflict->words * sizeof *m->where + 8;
@@ -84,7 +84,7 @@ static bool open_making(struct making *m) {
          m->open != NULL && m->seen != NULL && m->row != NULL && m->place != NULL;
 }
 
-/* ---- who touches what ---------------------------------------------------------------- */
+/* ---- who touches what ---- */
 
 static void note_user(struct making *m, uint32_t step, uint32_t item) {
   uint32_t *user = &m->user[item], process = m->control->step[step].process + 1;
@@ -132,7 +132,7 @@ static void make_preds(struct making *m) {
   add_preds(m, false);
 }
 
-/* ---- from where ---------------------------------------------------------------------- */
+/* ---- from where ---- */
 
 /* A location, unless it was seen. */
 static void begin_back(struct making *m, uint32_t location, uint32_t *n) {
@@ -217,7 +217,7 @@ static void find_meets(struct making *m) {
                      set_of(m, m->where, i, other));
 }
 
-/* ---- sets ------------------------------------------------------------------------------ */
+/* ---- sets ---- */
 
 static uint32_t hash_of(const uint64_t *row, uint32_t words) {
   uint64_t sum = words;
@@ -410,7 +410,7 @@ static bool make_sets(struct making *m) {
   return make_guard_sets(m);
 }
 
-/* ---- all ------------------------------------------------------------------------------- */
+/* ---- all ---- */
 
 /* Where and how each item is touched; false: no memory, or too much work. */
 static bool make_items(struct making *m) {

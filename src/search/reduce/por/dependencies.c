@@ -7,7 +7,7 @@
 
 #define MANY UINT32_MAX
 
-/* ---- memory ------------------------------------------------------------------------------ */
+/* ---- memory ---- */
 
 static size_t set_bytes(const struct needs *n) {
   return (2 * (size_t)(NEEDS_KEPT + 1) + 3) * n->words * sizeof *n->set;
@@ -47,7 +47,7 @@ void needs_close(struct needs *n) {
   budget_free(n->budget, BUDGET_OTHER, n, sizeof *n);
 }
 
-/* ---- what is kept ------------------------------------------------------------------------ */
+/* ---- what is kept ---- */
 
 static bool is_enabled(const struct needs *n, uint32_t step) {
   return n->enabled[step] == n->seen->stamp;
@@ -140,7 +140,7 @@ void needs_fill(struct needs *n, struct needs_of of, uint32_t place) {
       (struct needs_place){place == NEEDS_KEPT ? (struct needs_of){TS_NONE, 0} : of, open};
 }
 
-/* ---- in a state -------------------------------------------------------------------------- */
+/* ---- in a state ---- */
 
 /* How many are at a location of this set; MANY: a property is. */
 static uint32_t count_there(const struct needs *n, const uint64_t *set, const uint64_t *at) {

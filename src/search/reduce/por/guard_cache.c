@@ -1,7 +1,7 @@
 /* guard_cache.c - guards as comparisons. See guard_cache.h. */
 #include "search/reduce/por/guard_cache.h"
 
-/* ---- making them ------------------------------------------------------------------------- */
+/* ---- making them ---- */
 
 /* The terms of one guard, before `end`. */
 struct terms {
@@ -145,7 +145,7 @@ void seen_close(struct seen *s) {
   budget_free(s->budget, BUDGET_OTHER, s->test, (s->n_terms + 1) * sizeof *s->test);
 }
 
-/* ---- a state ----------------------------------------------------------------------------- */
+/* ---- a state ---- */
 
 static bool passes(const struct seen *s, const struct seen_test *t) {
   const struct ts_slot *slot = s->shape->slot;
@@ -170,7 +170,7 @@ bool seen_look(const struct seen *s, uint32_t guard) {
   return at == SEEN_TRUE;
 }
 
-/* ---- what is asked ----------------------------------------------------------------------- */
+/* ---- what is asked ---- */
 
 void seen_ask(struct seen *s, uint32_t question) {
   for (uint32_t i = 0; i < s->n_listed; i++)

@@ -9,7 +9,7 @@
 enum { OPEN_WORK = 8 }; /* the cost of setting up a guard */
 enum { RANGE_MOST = 64, TRIES_MOST = 1024, VALUES = 3 * ALTER_CONSTS + 3 };
 
-/* ---- what a guard looks at --------------------------------------------------------------- */
+/* ---- what a guard looks at ---- */
 
 enum sort { SORT_SLOT, SORT_KNOWN, SORT_CONDITION };
 
@@ -116,8 +116,7 @@ void alter_open(struct alter *a) {
     a->fine = take_term(a, &term[i], stack, &n);
 }
 
-/* ---- its value ------------------------------------------------------------------------------
- */
+/* ---- its value ---- */
 
 /* With these values of its slots. Where an index leads to another slot: -1, it is not known. */
 static int value_of(const struct alter *a, const int32_t *value) {
@@ -145,7 +144,7 @@ static int value_of(const struct alter *a, const int32_t *value) {
   return stack[0] != 0;
 }
 
-/* ---- steps ------------------------------------------------------------------------------- */
+/* ---- steps ---- */
 
 /* What a step may do to a slot. */
 enum deed { DEED_NOTHING, DEED_RANGE, DEED_ANY };

@@ -75,7 +75,7 @@ struct reduction {
   bool has_sets, has_all_sets, has_stubborn;
 };
 
-/* ---- opening --------------------------------------------------------------------------- */
+/* ---- opening ---- */
 
 static void *room(struct reduction *r, size_t n, size_t size) {
   return budget_alloc(r->budget, BUDGET_OTHER, (n + 1) * size);
@@ -141,7 +141,7 @@ static struct reduction *por_open(const struct reduction_config *config) {
   return NULL;
 }
 
-/* ---- a state -------------------------------------------------------------------- */
+/* ---- a state ---- */
 
 static void look_around(struct reduction *r) {
   if (!r->has_looked)
@@ -193,7 +193,7 @@ static void por_keep(struct reduction *r, enum search_grade grade,
     recall_keep(&r->recall, grade, choice);
 }
 
-/* ---- the choice ----------------------------------------------------------------- */
+/* ---- the choice ---- */
 
 static struct needs_of needs_at(const struct reduction *r, uint32_t seat) {
   uint32_t process = r->present.who[seat];
@@ -361,7 +361,7 @@ static const uint64_t *por_choose(struct reduction *r, enum search_grade grade, 
   return leave_rest(r, r->choice[which].set);
 }
 
-/* ---- the rest ------------------------------------------------------------------- */
+/* ---- the rest ---- */
 
 static const uint64_t *por_skip(struct reduction *r, const struct open *open) {
   (void)r;

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-/* ---- opening ----------------------------------------------------------------------------- */
+/* ---- opening ---- */
 
 static void *room(struct present *p, size_t n, size_t size) {
   return budget_alloc(p->budget, BUDGET_OTHER, (n + 1) * size);
@@ -118,7 +118,7 @@ bool present_open(struct present *p, const struct conflict *conflict, struct bud
   return true;
 }
 
-/* ---- a state ----------------------------------------------------------------------------- */
+/* ---- a state ---- */
 
 static inline uint32_t value_of(const struct present *p, uint32_t slot, const uint8_t *row) {
   const struct ts_slot *s = &p->shape->slot[slot];

@@ -11,7 +11,7 @@
 
 enum { STEPS_MOST = 4096 }; /* of a model, for the rows take room for the square of it */
 
-/* ---- memory ---------------------------------------------------------------------------- */
+/* ---- memory ---- */
 
 bool related_open_rows(struct related *r, struct related_rows *rows, uint32_t n) {
   rows->n = n + 1;
@@ -97,7 +97,7 @@ static bool open_all(struct related *r) {
          related_open_rows(r, &r->ahead, c->n_locations);
 }
 
-/* ---- tables ------------------------------------------------------------------------------ */
+/* ---- tables ---- */
 
 static bool waits(const struct ts_control *c, uint32_t step) {
   return c->step[step].flags & TS_STEP_WAITS;

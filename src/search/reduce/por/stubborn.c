@@ -51,7 +51,7 @@ struct stubborn {
   uint64_t work;
 };
 
-/* ---- memory ---------------------------------------------------------------------------- */
+/* ---- memory ---- */
 
 /* Sets of steps: barred, passive, alive, enabled, set, never, and those found. */
 enum { ROWS = 6 + SETS };
@@ -115,7 +115,7 @@ struct stubborn *stubborn_open(const struct related *related, const struct confl
   return s;
 }
 
-/* ---- closing a set ----------------------------------------------------------------------- */
+/* ---- closing a set ---- */
 
 static bool waits(const struct ts_control *c, uint32_t step) {
   return c->step[step].flags & TS_STEP_WAITS;
@@ -262,7 +262,7 @@ static bool close_from(struct stubborn *s, uint32_t step) {
   return true;
 }
 
-/* ---- the best sets ----------------------------------------------------------------------- */
+/* ---- the best sets ---- */
 
 static void look_at(struct stubborn *s) {
   const struct stubborn_state *state = s->state;
