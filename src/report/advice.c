@@ -9,20 +9,20 @@
 
 #include <string.h>
 
-/* Whether a store would do in place of the one in use: exact, and not refused. */
+/* True if `kind` is exact and may be combined with the search's other options. */
 static bool would_do(const struct outcome *run, const struct store_kind *kind) {
   struct search_options other = *run->search;
   other.store = (struct search_store_options){.kind = kind};
   return (kind->has & STORE_EXACT) && search_refusal(&other) == NULL;
 }
 
-/* Small ones with two digits. */
+/* Values below 1 get two decimals. */
 static void print_bytes(double bytes, FILE *out) {
   fprintf(out, bytes < 1 ? "%.2f" : "%.1f", bytes);
 }
 
-/* "NAME (about N bytes per state, N MiB for these)"; where that is not so sure, "N to N bytes
- * per state, N MiB to N MiB for these". */
+/* Prints "NAME (about N bytes per state, N MiB for these)", or ranges if the estimate is
+ * imprecise. */
 static void print_store(const struct outcome *run, const struct search_estimate *e, FILE *out) {
   const double states = (double)outcome_reached(&run->result->figures);
   const uint64_t least = (uint64_t)(e->least * states), most = (uint64_t)(e->most * states);
@@ -38,7 +38,7 @@ static void print_store(const struct outcome *run, const struct search_estimate 
           sure ? "" : number_bytes(most).at);
 }
 
-/* How what was printed is known: the same search with these stores, or its beginning. */
+/* Says what the estimates are based on: all states reached, or only the first ones. */
 static void print_seen(const struct search_result *r, FILE *out) {
   uint64_t all = 0, least = UINT64_MAX;
   for (uint32_t i = 0; i < r->n_estimates; i++) {
@@ -54,7 +54,7 @@ static void print_seen(const struct search_result *r, FILE *out) {
             all > least ? number_grouped(all).at : "");
 }
 
-/* The advice so far. */
+/* The advice being printed, and what was printed last. */
 struct advice {
   FILE *out;
   enum { NOTHING, AFTER_LINE, IN_LINE } at;
@@ -85,7 +85,8 @@ static uint32_t count_smaller_stores(const struct outcome *run) {
   return smaller;
 }
 
-/* The exact stores that are estimated to take less than the one in use, or all of them. */
+/* Prints `head` and the estimates for the usable stores: all of them, or only those smaller
+ * than the store in use. False if there are none. */
 static bool print_stores(const struct outcome *run, bool only_smaller, const char *head,
                          FILE *out) {
   const struct search_result *r = run->result;
@@ -109,7 +110,7 @@ static bool looks_for_cycles(const struct outcome *run) {
   return run->shape->product_of != NULL && run->shape->product_of->has_cycles;
 }
 
-/* The options that keep an answer exact come first. Nothing is named that would be refused. */
+/* Options that keep the result exact come first. None is suggested that would be refused. */
 static void advise_on_memory(const struct outcome *run, struct advice *a) {
   const struct search_result *r = run->result;
   const bool exact = (r->store->has & STORE_EXACT) != 0;
@@ -135,7 +136,7 @@ static void advise_on_memory(const struct outcome *run, struct advice *a) {
           a->out);
 }
 
-/* The strategies are in the order in which they helped in docs/benchmarks/forgetting.md. */
+/* The suggestions are ordered by their effect in docs/benchmarks/forgetting.md. */
 static void advise_on_revisits(const struct outcome *run, struct advice *a) {
   add_option(a, run->reduce == NULL, "--reduce edge-lean");
   add_option(a, true,

@@ -1,7 +1,7 @@
 /* aut.c - state spaces in the Aldebaran format (CADP, mCRL2): one line per edge.
  *
- * The format knows one initial state: where a model has several, a further
- * state in front of them leads there. Events that failed lead to one last state.
+ * The format has a single initial state, so an extra root state leads to the model's initial
+ * states if it has several. Failed events all lead to one extra state.
  */
 #include "report/graph.h"
 #include "report/steps.h"

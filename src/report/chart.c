@@ -1,8 +1,8 @@
-/* chart.c - points in the plane as SVG, drawn by gnuplot.
+/* chart.c - scatter plots as SVG, drawn by gnuplot.
  *
- * gnuplot reads its program from a pipe and writes the picture to a file of its own
- * standard output, so that no name of ours has to be quoted for it. Texts are put in
- * single quotes, where only the quote itself has a meaning.
+ * gnuplot reads its script from a pipe and writes the picture to its standard output, so no
+ * file name has to be quoted for it. Strings go in single quotes, where only the quote itself
+ * is special.
  */
 #include "report/chart.h"
 
@@ -48,7 +48,7 @@ static double coordinate(const struct chart_plot *plot, uint32_t i, char axis) {
   return axis == 'x' ? plot->points.at[i].x : plot->points.at[i].y;
 }
 
-/* With figures at 1, 2, 5, 10, 20 … where powers of ten alone would be too few. */
+/* Puts ticks at 1, 2, 5, 10, 20 … if powers of ten alone would be too few. */
 static void put_logarithmic(char axis, double least, double most, FILE *to) {
   fprintf(to, "set logscale %c\nset %crange [%.9g:%.9g]\nset %ctics ", axis, axis, least, most,
           axis);
@@ -68,9 +68,8 @@ static void put_logarithmic(char axis, double least, double most, FILE *to) {
   fputs(")\n", to);
 }
 
-/* From the least to the largest value, and the baseline's 100 if there is one, with some
- * room: by itself gnuplot takes a logarithmic axis from one power of ten to another. Values
- * that are near each other are told apart better on a linear axis. */
+/* Sets the range to cover all values and the baseline, with a margin; gnuplot would extend a
+ * logarithmic axis to powers of ten. A narrow range reads better on a linear axis. */
 static void put_axis(const struct chart_plot *plot, char axis, bool relative, FILE *to) {
   if (plot->points.n == 0)
     return;
@@ -136,7 +135,8 @@ static void put_program(const struct chart_plot *plot, uint32_t n, bool relative
   fputs("unset multiplot\n", to);
 }
 
-/* The process, or -1 with errno set. */
+/* Starts gnuplot with `input` as its standard input and `unused` closed. Returns its pid, or -1
+ * with errno set. */
 static pid_t start_gnuplot(int input, int unused, FILE *out) {
   char name[] = "gnuplot";
   char *argv[] = {name, NULL};

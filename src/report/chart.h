@@ -1,4 +1,4 @@
-/* chart.h - points in the plane as SVG, drawn by gnuplot. */
+/* chart.h - scatter plots as SVG, drawn by gnuplot. */
 #ifndef CAIRN_REPORT_CHART_H
 #define CAIRN_REPORT_CHART_H
 
@@ -21,8 +21,8 @@ struct chart_plot {
 
 enum chart_answer { CHART_DONE, CHART_NO_GNUPLOT, CHART_FAILED };
 
-/* Draws the plots below each other. Axes are logarithmic where all values are above 0; a
- * cross of lines marks 100, the baseline, if `relative`. The SVG is written to `out`. */
+/* Writes the plots to `out`, one below the other. An axis is logarithmic if its values are
+ * positive and span a factor of 10. If `relative`, two lines mark the baseline at 100. */
 enum chart_answer chart_write(const struct chart_plot *, uint32_t n, bool relative, FILE *out);
 
 #endif

@@ -1,8 +1,8 @@
-/* checked.c - what was looked at in a search, and what was not, for people.
+/* checked.c - reports which properties were checked and which were not.
  *
- * A verdict says little to those who do not know what was asked. So it names what was, and what
- * the model has besides, with the option that asks for it. A search that ended at an error has
- * checked nothing to the end: it has looked for errors up to this one.
+ * A verdict means little without its scope. So the report lists the checked properties, and
+ * then the model's other properties with the options that check them. A search that ended at an
+ * error has checked nothing completely, so its list is headed "looked for".
  */
 #include "report/json.h"
 #include "report/number.h"
@@ -12,9 +12,9 @@
 
 #include <string.h>
 
-#define CHECKED_MOST 6u /* claims that are named */
+#define CHECKED_MOST 6u /* claims listed by name */
 
-/* Items of a list with commas, after a word that begins the line. */
+/* A comma-separated list. `head` is printed before the first item. */
 struct list {
   FILE *out;
   const char *head;
@@ -50,7 +50,7 @@ static bool was_searched(const struct outcome *run, const struct claim *claim) {
   return false;
 }
 
-/* Whether there was a search for the properties of states beside the one that is shown. */
+/* True if a separate safety search was requested in addition to the claims. */
 static bool states_were_searched(const struct outcome *run) {
   for (uint32_t i = 0; i < run->n_claims; i++)
     if (run->claim[i].name == NULL && !run->claim[i].is_implied)
@@ -117,7 +117,7 @@ static void add_claim(struct list *list, const char *what, const char *name, uin
   fprintf(list->out, "%s (--claim %s)", what, name);
 }
 
-/* What the model says of its runs and nobody asked about. */
+/* Adds the model's claims that were not checked. */
 static void add_claims(const struct outcome *run, struct list *list) {
   uint32_t named = 0;
   for (uint32_t i = 0; i < run->system->n_claims; i++) {
@@ -134,7 +134,8 @@ static void add_claims(const struct outcome *run, struct list *list) {
   }
 }
 
-/* A search for a claim does not look at the ends of runs. */
+/* True if deadlocks are errors in this model, but only claims were searched for. Those searches
+ * ignore end states. */
 static bool skips_ends(const struct outcome *run) {
   return run->system->deadlock_is_error && !run->ends_are_errors && run->n_claims > 0 &&
          !states_were_searched(run);

@@ -8,12 +8,12 @@
 
 #include <string.h>
 
-/* ---- finding out ---- */
+/* ---- analysis ---- */
 
 struct process {
   bool moves;
-  uint32_t enabled; /* states */
-  uint32_t counted; /* the last step before which it was enabled */
+  uint32_t enabled; /* the number of states in which it is enabled */
+  uint32_t counted; /* the last step counted in `enabled`, so that no state counts twice */
 };
 
 struct finding {
@@ -38,6 +38,7 @@ static void note_enabled(void *context, uint32_t component) {
   p->counted = f->step;
 }
 
+/* The callback for search_replay(). It ignores the steps before the cycle. */
 static bool follow(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
                    uint32_t length) {
   struct finding *f = context;
@@ -57,7 +58,8 @@ static bool follow(void *context, uint32_t n, const struct ts_edge *edge, const 
   return true;
 }
 
-/* A process slot has the name of the instance that lives in it. NULL: it is empty. */
+/* The name of the instance that occupies a process slot in `state`; NULL if the slot is
+ * empty. */
 static const char *name_in(const struct ts_shape *shape, uint32_t component,
                            const uint8_t *state) {
   const char *name = shape->component[component].name;
@@ -119,7 +121,7 @@ bool cycle_find(const struct ts *ts, const struct search_trail *trail, struct bu
   return true;
 }
 
-/* ---- showing it ---- */
+/* ---- output ---- */
 
 const char *cycle_fairness_name(enum search_fairness fairness) {
   return fairness == SEARCH_WEAK ? "weak" : fairness == SEARCH_STRONG ? "strong" : NULL;

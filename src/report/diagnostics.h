@@ -6,10 +6,10 @@
 
 #include "base/diag.h"
 
-/* An array of objects; `diag` NULL: an empty one. */
+/* Writes an array of objects, which is empty if `diag` is NULL. */
 void diagnostics_write(struct json *, const char *key, const struct diag *);
 
-/* Each as an object on a line of its own. */
+/* Prints each diagnostic as an object on its own line. */
 void diagnostics_print(const struct diag *, FILE *);
 
 #endif

@@ -1,10 +1,8 @@
 /* dot.c - state spaces for Graphviz.
  *
- * A node shows the control locations and the variables that are not zero; a
- * state without successors has a red frame, one that breaks an assertion is
- * filled, one with events to states that are not shown has a dashed frame, an event that failed
- * leads to a red mark. So is a run that a claim accepts: its edges
- * are red.
+ * A node shows the control locations and the nonzero variables. A deadlock has a red frame, a
+ * state that violates a property is filled, and a state with omitted successors has a dashed
+ * frame. Failed events are red, and so are the edges of a run that a claim accepts.
  */
 #include "report/graph.h"
 
@@ -74,13 +72,14 @@ static void dot_state(const struct graph *g, uint64_t number, const uint8_t *sta
                             : "");
 }
 
-/* Long statements would make the picture unreadable: they lose their middle, and the rest is
- * broken into lines of about this length, for pictures are wide and not high. */
+/* Long statements would make the picture unreadable. A label is cut to DOT_LABEL bytes, of
+ * which DOT_TAIL come from its end. It is broken into short lines, because graphs tend to be
+ * wide rather than tall. */
 #define DOT_LABEL 90u
 #define DOT_TAIL  30u
 #define DOT_LINE  8u
 
-/* Without the middle, if it is too long. */
+/* Copies the label, without its middle if it is too long. */
 static void shorten(const char *label, char *text, size_t size) {
   const size_t n = strlen(label);
   if (n <= DOT_LABEL) {
@@ -95,7 +94,7 @@ static void shorten(const char *label, char *text, size_t size) {
   snprintf(text, size, "%.*s…%s", (int)head, label, label + tail);
 }
 
-/* A label, with a new line at the first blank after each DOT_LINE bytes. */
+/* Prints a label, breaking each line at the first space after DOT_LINE bytes. */
 static void print_label(FILE *out, const char *label) {
   while (*label != '\0') {
     size_t n = strnlen(label, DOT_LINE);

@@ -1,4 +1,4 @@
-/* figures.c - the figures of a run, for people. */
+/* figures.c - the statistics of a search as text. */
 #include "report/number.h"
 #include "report/outcome.h"
 #include "report/plan.h"
@@ -7,9 +7,9 @@
 
 /* At most this many level widths are printed; the JSON has all. */
 #define FIGURES_WIDTHS 16u
-/* Of fewer states bytes for each say nothing: most of them are the store's first ones. */
+/* With fewer states, the store's initial allocation dominates the bytes per state. */
 #define FIGURES_MANY   1000u
-/* Rates of shorter searches (seconds) say nothing. */
+/* The rate of a search shorter than this many seconds is meaningless. */
 #define FIGURES_LONG   0.1
 
 static void print_widths(const struct search_figures *f, FILE *out) {
@@ -41,7 +41,8 @@ static void print_shape(const struct search_figures *f, FILE *out) {
   }
 }
 
-/* What forgetting is measured by: memory won, and work done again. */
+/* The benefit and cost of forgetting: peak storage and expansions, relative to the states
+ * reached. */
 static void print_shares(const struct search_figures *f, FILE *out) {
   double reached = (double)outcome_reached(f);
   if (reached > 0)
@@ -68,8 +69,8 @@ static void print_reductions(const struct outcome *run, FILE *out) {
             number_grouped(choice->refused).at);
 }
 
-/* States that a complete search that goes backward has kept to its end: what was counted as
- * leading there did not come. */
+/* The states that a complete pseudo-root search never deleted, because a counted predecessor
+ * was not reached or their counter overflowed. */
 static void print_kept(const struct search_figures *f, FILE *out) {
   if (!f->forgetting.kept_known)
     return;
@@ -81,7 +82,7 @@ static void print_kept(const struct search_figures *f, FILE *out) {
   fputc('\n', out);
 }
 
-/* What a search says that keeps a tree of open states, or forgets others. */
+/* Statistics of the tree of open states, forgetting, a first pass and the sweep-line. */
 static void print_forgotten(const struct search_figures *f, FILE *out) {
   if (f->peak.tree > 0) {
     fprintf(out, "tree        at most %s state%s, open or with open descendants",
@@ -121,7 +122,7 @@ static void print_forgotten(const struct search_figures *f, FILE *out) {
             number_grouped(f->sweep.widest_class).at, number_plural(f->sweep.widest_class));
 }
 
-/* A probability or part, with as many nines as it takes; never "100 %" of less. */
+/* Prints a fraction as a percentage, with enough digits that it never rounds up to 100 %. */
 static void print_percent(double part, FILE *out) {
   enum { MOST_DIGITS = 9 };
   int digits = 1;
@@ -133,8 +134,8 @@ static void print_percent(double part, FILE *out) {
     fprintf(out, "%.*f %%", digits, 100 * part);
 }
 
-/* How many bits of a table there are for each state, and whether as many as are best for
- * that are set: ln 2 times the factor. */
+/* Prints the hash factor (table bits per state) of a bitstate search. Adds the optimal number
+ * of bits to set, ln 2 times the factor, if it differs from the one used. */
 static void print_factor(const struct store_usage *store, uint64_t stored, FILE *out) {
   double factor = (double)store->table_bits / (double)(stored > 0 ? stored : 1);
   uint32_t best = store_best_bits(store->table_bits, stored);
@@ -145,7 +146,7 @@ static void print_factor(const struct store_usage *store, uint64_t stored, FILE 
   fputc('\n', out);
 }
 
-/* What a search whose store may take a new state for an old one can claim. */
+/* For a lossy store: the expected omissions and the coverage. */
 static void print_estimate(const struct outcome *run, FILE *out) {
   const struct search_figures *f = &run->result->figures;
   const struct store_usage *store = &f->memory.store;
@@ -190,7 +191,7 @@ static void print_runs(const struct outcome *run, FILE *out) {
         out);
 }
 
-/* The stores that were used, one after the other. */
+/* The store requested, and each migration. */
 static void print_stores(const struct outcome *run, FILE *out) {
   const struct search_result *r = run->result;
   fputs(run->store, out);

@@ -1,7 +1,7 @@
-/* figures_json.c - a run as one JSON object.
+/* figures_json.c - an outcome as one JSON object.
  *
- * The keys of format 1 are fixed; where a run has nothing to say they are null.
- * docs/reference/json.md describes them.
+ * The keys of format 1 are fixed, and are null where they do not apply. docs/reference/json.md
+ * describes them.
  */
 #include "report/diagnostics.h"
 #include "report/json.h"
@@ -14,7 +14,7 @@
 #include <math.h>
 #include <stdlib.h>
 
-/* After how many events a cycle begins. */
+/* Writes the number of events before the cycle, or null. */
 static void write_cycle(struct json *json, uint32_t n_events, uint32_t n_cycle) {
   if (n_cycle > 0)
     json_unsigned(json, "cycle_start", n_events - n_cycle);
@@ -42,14 +42,14 @@ static void write_error(struct json *json, const struct outcome *run) {
   json_close_object(json);
 }
 
-/* The fairness assumed, and why the counterexample ends as it does. */
+/* The fairness assumed, and the explanation of the counterexample. */
 static void write_reasons(struct json *json, const struct outcome *run) {
   json_string(json, "fairness", cycle_fairness_name(outcome_any_fairness(run)));
   why_write_json(run->why, json);
   cycle_write_json(run->why == NULL ? NULL : &run->why->cycle, json);
 }
 
-/* What was found of each claim. */
+/* The result for each property. */
 static void write_claims(struct json *json, const struct outcome *run) {
   json_array(json, "claims", true);
   for (uint32_t i = 0; i < run->n_claims; i++) {
@@ -126,7 +126,7 @@ void outcome_write_run_json(const struct outcome *run, FILE *file) {
   json_end(&json);
 }
 
-/* A figure, or null where there was no search. */
+/* Writes `value`, or null if `f` is NULL, which is how callers mark it as not applicable. */
 static void figure(struct json *json, const char *key, const struct search_figures *f,
                    uint64_t value) {
   if (f == NULL)
@@ -135,7 +135,7 @@ static void figure(struct json *json, const char *key, const struct search_figur
     json_unsigned(json, key, value);
 }
 
-/* Only of searches whose store may take a new state for an old one. */
+/* The coverage estimate of a lossy store, or null. */
 static void write_estimate(struct json *json, const struct outcome *run) {
   const struct search_figures *f = run->result == NULL ? NULL : &run->result->figures;
   if (f == NULL || (f->memory.store.kept_bits == 0 && f->memory.store.set_bits == 0)) {
@@ -170,7 +170,7 @@ static void write_estimate(struct json *json, const struct outcome *run) {
   json_close_object(json);
 }
 
-/* Parts of the states reached. */
+/* Peak storage and expansions as fractions of the states reached. */
 static void write_shares(struct json *json, const struct search_figures *f) {
   double reached = (double)outcome_reached(f);
   if (!f->forgetting.is_used || reached <= 0) {
@@ -182,7 +182,7 @@ static void write_shares(struct json *json, const struct search_figures *f) {
   json_real(json, "visited_share", (double)f->visited / reached);
 }
 
-/* How many states were expanded in part. */
+/* Statistics of partial order reduction. */
 static void write_choice(struct json *json, const struct search_figures *f) {
   if (f == NULL || !f->choice.is_used) {
     json_null(json, "reduced");
@@ -225,7 +225,7 @@ static void write_marking(struct json *json, const struct outcome *run) {
   json_close_object(json);
 }
 
-/* What a first search took, which counted for the second one. */
+/* Statistics of the first pass of in-degree or pilot forgetting. */
 static void write_first(struct json *json, const struct search_figures *f) {
   if (f == NULL || !f->first.is_used) {
     json_null(json, "first_pass");
@@ -316,7 +316,7 @@ static void write_costs(struct json *json, const struct outcome *run,
   json_object(json, "memory", true);
   json_unsigned(json, "peak_resident", run->peak_resident);
   figure(json, "store", f, v->memory.store.bytes);
-  /* A move that was cut short has lost the states that the store does not have. */
+  /* An interrupted migration has lost states, so the ratio would be wrong. */
   if (v->memory.store.states > 0 && (run->result == NULL || !run->result->cut_in_move))
     json_real(json, "bytes_per_state",
               (double)v->memory.store.bytes / (double)v->memory.store.states);
@@ -332,8 +332,7 @@ static void write_costs(struct json *json, const struct outcome *run,
   json_close_object(json);
 }
 
-/* The store at the end, and those before it: from how many states and which moment on. What the
- * states would take in each store, as estimated. */
+/* The final store, the migrations that led to it, and the estimated size of each store. */
 static void write_stores(struct json *json, const struct search_result *r) {
   json_string(json, "store_in_use", r == NULL || r->store == NULL ? NULL : r->store->name);
   json_array(json, "moves", true);
@@ -360,7 +359,6 @@ static void write_stores(struct json *json, const struct search_result *r) {
   json_close_array(json);
 }
 
-/* How often and for how long files to go on from were written. */
 static void write_checkpoints(struct json *json, const struct outcome_checkpoints *c) {
   json_object(json, "checkpoints", true);
   json_unsigned(json, "written", c->written);

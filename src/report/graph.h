@@ -1,9 +1,8 @@
 /* graph.h - state spaces in the formats of other tools.
  *
- * The caller visits the states and hands them to the writer; a format is one constant
- * struct graph_format. States are numbered from 0; where no state in front of others is left
- * out, the numbers from n_states on are free for what is no state (the end of an event that
- * failed).
+ * The caller visits the states and passes them to a format, which is a constant struct
+ * graph_format. States are numbered from 0. If the numbering has no gaps, a format may use the
+ * numbers from n_states on for extra nodes, such as the target of failed events.
  */
 #ifndef CAIRN_REPORT_GRAPH_H
 #define CAIRN_REPORT_GRAPH_H
@@ -19,11 +18,12 @@ struct graph_mark { /* an event that is shown in red */
   struct ts_event event;
 };
 
+/* GRAPH_DEADLOCK: no events, and not a valid end. GRAPH_TRUNCATED: successors are omitted. */
 enum graph_state { GRAPH_PLAIN, GRAPH_DEADLOCK, GRAPH_GOES_ON };
 
 struct graph {
   const struct ts *ts;
-  struct inside *inside; /* how the steps of an event are found, or NULL */
+  struct inside *inside; /* finds the steps inside an event, or NULL */
   FILE *out;
   uint64_t n_states, n_edges; /* known before the first call; edges include those
                                * from the root, where n_initial is not 1 */
@@ -36,10 +36,9 @@ struct graph_format {
   const char *name, *summary;
   void (*begin)(const struct graph *);
   void (*initial)(const struct graph *, uint64_t state);
-  /* No event, and no proper end; or there are events to states that are not shown. */
   void (*state)(const struct graph *, uint64_t number, const uint8_t *state, uint32_t length,
                 enum graph_state);
-  /* To the state `to`; for a failed event `to` is not looked at. */
+  /* `before` is the source state. `to` is ignored if the event failed. */
   void (*edge)(const struct graph *, uint64_t from, const uint8_t *before, uint32_t length,
                const struct ts_edge *edge, uint64_t to);
   void (*end)(const struct graph *);

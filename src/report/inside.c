@@ -1,4 +1,9 @@
-/* inside.c - the steps of one event, with the messages and prints on the way. */
+/* inside.c - the steps inside one event, with the messages and prints of each.
+ *
+ * A trace is a sequence of records: the kind, the number of data words, and those words. The
+ * data of a step are the offset of the previous step and the action. Its messages and prints
+ * follow it, up to the next step.
+ */
 #include "report/inside.h"
 
 #include "report/value.h"
@@ -9,8 +14,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define INSIDE_WORDS 1024u      /* room for a trace at first */
-#define INSIDE_MOST  (1u << 26) /* words; longer ones are not shown */
+#define INSIDE_WORDS 1024u      /* initial capacity of the trace */
+#define INSIDE_MOST  (1u << 26) /* longer traces are not shown */
 
 bool inside_open(struct inside *in, const struct ts *ts, struct budget *budget) {
   *in = (struct inside){.budget = budget, .stride = ts_stride(ts->shape) + 8};
@@ -58,7 +63,7 @@ static bool keep_step(struct inside *in, uint32_t record) {
   return true;
 }
 
-/* From the last step back to the first, then turned round. */
+/* Collects the steps from the last to the first, and then reverses them. */
 static bool follow_back(struct inside *in) {
   for (uint32_t at = in->trace.last; at != TS_NONE; at = in->trace.at[at + 2])
     if (!keep_step(in, at))
@@ -132,7 +137,7 @@ static void print_format(const struct ts_shape *shape, const uint32_t *word, uin
                          FILE *out) {
   const char *at =
       word[0] < ts_notes(shape)->n_prints ? ts_notes(shape)->print[word[0]].format : "";
-  const uint32_t unknown = word[n - 1]; /* an index was out of range, a divisor 0 … */
+  const uint32_t unknown = word[n - 1]; /* a bit for each argument whose evaluation failed */
   uint32_t next = 1;
   for (; *at != '\0'; at++) {
     if (*at != '%' || at[1] == '\0')
@@ -146,7 +151,8 @@ static void print_format(const struct ts_shape *shape, const uint32_t *word, uin
   }
 }
 
-/* Of a channel that was made or is gone within the event one of the two states knows. */
+/* Looks a channel up in the source state and then in the successor, since the event may have
+ * created or destroyed it. Sets *state to the state last tried. */
 static uint32_t channel_of(const struct inside *in, const struct ts_shape *shape,
                            uint32_t number, const uint8_t **state) {
   uint32_t index = ts_channel_numbered(shape, number, *state = in->before);
@@ -167,7 +173,7 @@ static void print_message(const struct inside *in, const struct ts_shape *shape,
   }
 }
 
-/* One record, as text. Without memory for it nothing is said. */
+/* Passes one record to `visit` as text. The record is skipped if memory runs out. */
 static void tell_record(const struct inside *in, const struct ts_shape *shape, uint32_t at,
                         void (*tell)(void *context, const struct inside_note *),
                         void *context) {
@@ -210,7 +216,7 @@ struct printing {
   int indent;
 };
 
-/* Lines of a print go under each other. */
+/* Each line of a print gets its own prefix and indentation. */
 static void print_note(void *context, const struct inside_note *note) {
   const struct printing *p = context;
   if (note->kind != INSIDE_PRINT) {

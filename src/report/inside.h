@@ -1,7 +1,7 @@
-/* inside.h - the steps of one event, with the messages and prints on the way.
+/* inside.h - the steps inside one event, with the messages and prints of each.
  *
- * The model is run again from the state before, and shows what it does; the way to the
- * event is then followed back from its last step.
+ * An event may be a whole atomic sequence. It is fired again with tracing on (struct ts_trace),
+ * and its steps are found by following the trace's links back from the last one.
  */
 #ifndef CAIRN_REPORT_INSIDE_H
 #define CAIRN_REPORT_INSIDE_H
@@ -14,11 +14,11 @@
 
 struct inside {
   struct budget *budget;
-  const uint8_t *before; /* the state that was given */
+  const uint8_t *before; /* the source state, which the caller owns */
   uint8_t *row;          /* the successor */
   uint32_t stride;
   struct ts_trace trace;
-  uint32_t *step; /* records of the steps, in order */
+  uint32_t *step; /* the offsets of the step records in the trace, in order */
   uint32_t n_steps;
   uint64_t capacity;
 };
@@ -27,8 +27,8 @@ struct inside {
 bool inside_open(struct inside *, const struct ts *, struct budget *);
 void inside_close(struct inside *);
 
-/* Runs the event. False: the model says nothing of its steps, or memory ran out; then the
- * event's action is its only step. */
+/* Fires the event and collects its steps. False if the model does not trace steps or memory ran
+ * out; the caller then treats the event's action as its only step. */
 bool inside_read(struct inside *, const struct ts *, const uint8_t *state, uint32_t length,
                  struct ts_event);
 
@@ -40,15 +40,15 @@ enum inside_kind { INSIDE_SEND, INSIDE_RECEIVE, INSIDE_PRINT };
 /* A message that is sent or received in a step, or what it prints. */
 struct inside_note {
   enum inside_kind kind;
-  const char *channel; /* its name; of a print NULL */
-  const char *text;    /* the values with commas; of a print the whole of it */
+  const char *channel; /* its name; NULL for a print */
+  const char *text;    /* the comma-separated values, or the printed text */
 };
 
-/* Calls `tell` with what belongs to step i, in order. */
+/* Calls `visit` with each message and print of step i, in order. */
 void inside_each(const struct inside *, const struct ts_shape *, uint32_t i,
                  void (*tell)(void *context, const struct inside_note *), void *context);
 
-/* What belongs to step i, a line for each message and print, indented. */
+/* Prints the messages and prints of step i, each on an indented line. */
 void inside_print(const struct inside *, const struct ts_shape *, uint32_t i, int indent,
                   FILE *);
 

@@ -47,7 +47,7 @@ static void write_string(FILE *file, const char *value) {
   fputc('"', file);
 }
 
-/* Comma, line and key before a value. */
+/* Writes the comma, line break and key that precede a value. */
 static void lead(struct json *json, const char *key) {
   if (json->depth > 0) {
     if (!json->first)

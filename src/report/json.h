@@ -1,8 +1,8 @@
 /* json.h - writing JSON, value by value.
  *
- * The writer keeps commas, indentation and escapes right; the caller keeps the
- * shape right (a key before each value of an object). Bytes that are no UTF-8
- * become the replacement character, so that the result is always valid.
+ * The writer handles commas, indentation and escapes. The caller must give a key with each
+ * value of an object. Invalid UTF-8 becomes the replacement character, so the result is always
+ * valid.
  */
 #ifndef CAIRN_REPORT_JSON_H
 #define CAIRN_REPORT_JSON_H
@@ -14,8 +14,8 @@
 struct json {
   FILE *file;
   uint32_t depth;
-  uint64_t compact; /* bit d: what is d deep is on one line */
-  bool first;       /* nothing yet at this depth */
+  uint64_t compact; /* bit d: the contents at depth d go on one line */
+  bool first;       /* nothing has been written at this depth yet */
 };
 
 void json_begin(struct json *, FILE *);

@@ -46,7 +46,7 @@ static bool hexadecimal(char c) {
   return one_of(c, "0123456789abcdefABCDEF");
 }
 
-/* After a backslash. */
+/* Reads an escape, after its backslash. */
 static bool read_escape(struct input *in) {
   if (in->at == in->end)
     return false;
@@ -59,7 +59,7 @@ static bool read_escape(struct input *in) {
   return true;
 }
 
-/* After the opening quote; *length: up to the closing one. */
+/* Reads a string, after its opening quote. *length excludes the quotes. */
 static bool read_text(struct input *in, const char **text, size_t *length) {
   *text = in->at;
   while (in->at < in->end && *in->at != '"') {
@@ -71,7 +71,7 @@ static bool read_text(struct input *in, const char **text, size_t *length) {
   return take(in, '"');
 }
 
-/* Takes one of the marks if it comes next, without blanks before it. */
+/* Consumes the next character if it is one of `chars`. Does not skip white space. */
 static bool take_one(struct input *in, const char *marks) {
   bool there = in->at < in->end && one_of(*in->at, marks);
   in->at += there;
@@ -85,7 +85,7 @@ static bool take_digits(struct input *in) {
   return in->at > begin;
 }
 
-/* A sign, digits (no zero before others), a fraction, an exponent. */
+/* An optional sign, digits without leading zeros, an optional fraction and exponent. */
 static bool read_number(struct input *in) {
   const char *begin = in->at;
   take_one(in, "-");
@@ -179,7 +179,7 @@ static char escaped(char c) {
   return '?';
 }
 
-/* Of \uXXXX, after the "u". */
+/* Decodes the digits of \uXXXX; "?" unless they give an ASCII character. */
 static char unicode(const char *digits, size_t n) {
   char four[5] = {0}, *end;
   memcpy(four, digits, n < 4 ? n : 4);

@@ -1,7 +1,6 @@
-/* json_read.h - reading JSON: each number, word and text of it, with the way to it.
+/* json_read.h - reading JSON as a stream of scalar values, each with its path.
  *
- * No tree is built, as nobody here wants one: figures are looked up by their full
- * name ("states.stored").
+ * No tree is built, because callers only look values up by their full name ("states.stored").
  */
 #ifndef CAIRN_REPORT_JSON_READ_H
 #define CAIRN_REPORT_JSON_READ_H
@@ -15,18 +14,18 @@ struct json_leaf {
   const char *path; /* keys joined by "."; elements of arrays have no key */
   bool in_array;
   enum json_leaf_kind kind;
-  const char *text; /* as it is written; of a text without quotes, escapes kept */
+  const char *text; /* as written; a string loses its quotes but keeps its escapes */
   size_t length;
 };
 
-/* Reads one value and calls `leaf` for each of its parts in order. False if the text is
- * no JSON, or nested deeper than anything that Cairn writes; parts before the
- * mistake have been handed over by then. */
+/* Reads one value and calls `leaf` for each scalar in it, in order. False if the text is not
+ * JSON, or is nested deeper than anything that Cairn writes. `leaf` has then been called for
+ * the scalars before the error. */
 bool json_read(const char *text, size_t length, void (*leaf)(void *, const struct json_leaf *),
                void *data);
 
-/* Copies a text of a leaf without its escapes, NUL-terminated, cut to `room` bytes.
- * What is no ASCII after an escape becomes "?". */
+/* Copies the text of a leaf with its escapes decoded, NUL-terminated and cut to `size` bytes.
+ * Escaped characters outside ASCII become "?". */
 void json_unescape(const char *text, size_t length, char *to, size_t room);
 
 #endif

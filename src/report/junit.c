@@ -13,7 +13,7 @@ struct test {
   double seconds;
 };
 
-/* What XML 1.0 cannot hold becomes the replacement character. */
+/* Writes escaped text. Characters that XML 1.0 forbids become the replacement character. */
 static void write_text(const char *text, FILE *out) {
   for (const unsigned char *at = (const unsigned char *)text; *at != '\0';) {
     const uint32_t length = utf8_length(at);
@@ -56,7 +56,7 @@ static void write_test(const struct outcome *run, const struct test *t, FILE *ou
   fprintf(out, "</%s>\n    </testcase>\n", element);
 }
 
-/* The test for the run as a whole: where it has no others, or they do not show its verdict. */
+/* True if an extra test must carry the overall verdict, because no other test shows it. */
 static bool needs_overall(const struct outcome *run) {
   for (uint32_t i = 0; i < run->n_claims; i++)
     if (run->claim[i].verdict == run->verdict)
@@ -67,6 +67,7 @@ static bool needs_overall(const struct outcome *run) {
   return true;
 }
 
+/* Test i: a claim, a query, or, after those, the overall test. */
 static struct test test_of(const struct outcome *run, uint32_t i, const char *sentence) {
   if (i < run->n_claims) {
     const struct outcome_claim *c = &run->claim[i];

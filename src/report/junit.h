@@ -8,7 +8,7 @@
 
 #include "report/outcome.h"
 
-/* A whole file. */
+/* Writes a complete file for one model. */
 void junit_write(const struct outcome *, FILE *);
 
 /* The parts of a file for several models. */

@@ -1,4 +1,4 @@
-/* number.c - figures written for people: grouped, rounded, with units. */
+/* number.c - formatting numbers for people: grouped, rounded, with units. */
 #include "report/number.h"
 
 #include <stdio.h>

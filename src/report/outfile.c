@@ -1,7 +1,7 @@
-/* outfile.c - files that appear whole or not at all.
+/* outfile.c - output files that appear whole or not at all.
  *
- * rename() within one folder is atomic, so a reader, a full disk or a killed
- * process never meets half a file under its final name.
+ * rename() within a directory is atomic, so a reader never sees half a file under its final
+ * name, even if the disk fills up or the process is killed.
  */
 #include "report/outfile.h"
 

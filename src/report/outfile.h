@@ -1,10 +1,8 @@
-/* outfile.h - files that appear whole or not at all.
+/* outfile.h - output files that appear whole or not at all.
  *
- * What is written goes to a temporary file in the folder of the target and
- * takes the target's name only when it is complete. A target that exists and is
- * no regular file (a pipe, a terminal, /dev/null), or that stands for an open
- * descriptor (/dev/stdout), is written to directly, and
- * "-" means standard output.
+ * Output goes to a temporary file in the target's directory, which is renamed when it is
+ * complete. A target that is not a regular file (a pipe, a terminal, /dev/null) or that names
+ * an open descriptor (/dev/stdout) is written directly. "-" means standard output.
  */
 #ifndef CAIRN_REPORT_OUTFILE_H
 #define CAIRN_REPORT_OUTFILE_H
@@ -16,27 +14,27 @@
 
 struct outfile {
   FILE *file;
-  struct staged staged; /* without a target: written directly */
+  struct staged staged; /* has no target if the file is written directly */
 };
 
-/* What the program writes into files of a kind, so that it knows its own. */
+/* How Cairn recognises its own output of one kind, which it may overwrite. */
 struct outfile_kind {
   const char *what;      /* "a trail" */
-  const char *begins[4]; /* how such a file may begin; ended by NULL */
+  const char *begins[4]; /* the possible beginnings of such a file, terminated by NULL */
 };
 
 extern const struct outfile_kind outfile_trail, outfile_json, outfile_junit, outfile_graph,
     outfile_chart, outfile_html, outfile_checkpoint; /* which base/sink.h writes */
 
-/* Whether there is a file with something in it that is not of this kind. */
+/* True if `path` is a nonempty regular file that is not of this kind. */
 bool outfile_holds_other(const char *path, const struct outfile_kind *);
 
-/* False, with errno set, if no file can be made there. */
+/* False, with errno set, if the file cannot be created. */
 bool outfile_open(struct outfile *, const char *path);
-/* Ends it: the file appears, or nothing is left. False, with errno set, if
- * anything since outfile_open() could not be written. */
+/* Closes the file and gives it its name. False, with errno set and the temporary file removed,
+ * if anything since outfile_open() could not be written. */
 bool outfile_commit(struct outfile *);
-/* Ends it and leaves no file. */
+/* Closes the file and removes the temporary one. */
 void outfile_abandon(struct outfile *);
 
 #endif

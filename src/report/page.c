@@ -1,4 +1,4 @@
-/* page.c - a counterexample as a page for a browser. */
+/* page.c - a counterexample as an HTML page. */
 #include "report/page.h"
 
 #include "report/json.h"
@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Within a script nothing may look like its end. */
+/* Escapes "<", so that nothing in the data can end the script element. */
 static void put_escaped(const char *text, size_t size, FILE *out) {
   for (size_t i = 0; i < size; i++)
     if (text[i] == '<')

@@ -1,7 +1,7 @@
-/* page.h - a counterexample as a page for a browser.
+/* page.h - a counterexample as an HTML page.
  *
- * The page (page.html, which is part of the program) needs nothing but itself: the run and the
- * text of the model are in it, as JSON, and it is stepped through by keys and mouse.
+ * The template, page.html, is compiled into the program. The page is self-contained: it holds
+ * the run and the model's source as JSON, and the user steps through it with keys or the mouse.
  */
 #ifndef CAIRN_REPORT_PAGE_H
 #define CAIRN_REPORT_PAGE_H
@@ -10,11 +10,12 @@
 
 #include "base/source.h"
 
-/* Of an outcome with a run; longer texts than PAGE_SOURCE bytes are left out. */
+/* A model's source is left out if it has more bytes than this. */
 #define PAGE_SOURCE (UINT32_C(200) << 10)
 
 extern const char page_text[]; /* page.html */
 
+/* The outcome must have a counterexample. The source may be NULL. */
 void page_write(const struct outcome *, const struct source *, FILE *);
 
 #endif

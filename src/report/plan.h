@@ -26,7 +26,7 @@ struct plan_report {
   enum plan_stage stage;
   unsigned reductions; /* enum plan_reduction */
   const char *order;
-  uint64_t first_states; /* of the plain search before it; 0: there was none */
+  uint64_t first_states; /* states of the preceding plain search; 0 if there was none */
   uint64_t probes;
   bool has_trail, is_shortest;
   const struct plan_obstacle *obstacle;
@@ -36,7 +36,7 @@ struct plan_report {
 /* "plain", "reduced" or "probe". */
 const char *plan_stage_name(enum plan_stage, unsigned reductions);
 void plan_report_print(const struct plan_report *, FILE *);
-/* Under the key "plan"; NULL is allowed. */
+/* Writes the key "plan". The report may be NULL. */
 void plan_report_write(const struct plan_report *, struct json *);
 
 #endif

@@ -1,4 +1,4 @@
-/* progress.c - one line that says how a long search is doing. */
+/* progress.c - the progress line of a long search. */
 #include "report/progress.h"
 
 #include "report/number.h"
@@ -7,7 +7,7 @@
 
 #include <stdarg.h>
 
-/* Short searches end before anybody could read a line. */
+/* Seconds before the first line, so that short searches show none. */
 #define PROGRESS_DELAY 0.3
 #define PROGRESS_WIDTH 79
 
@@ -16,7 +16,7 @@ void progress_begin(struct progress *progress, FILE *out,
   *progress = (struct progress){.out = out, .limit = limit, .memory = memory};
 }
 
-/* A rate over the last moments says more than an average since the start. */
+/* A moving average, since the recent rate is more useful than the overall one. */
 static void update_rate(struct progress *progress, const struct search_figures *f) {
   double passed = f->seconds - progress->last_time;
   if (passed <= 0)
@@ -27,7 +27,7 @@ static void update_rate(struct progress *progress, const struct search_figures *
   progress->last_events = f->events;
 }
 
-/* The line: parts that fit, in the order in which they matter. */
+/* The line being built. Parts are added in order of importance, and dropped if too long. */
 struct line {
   char text[PROGRESS_WIDTH + 1];
   size_t length, most;
@@ -55,7 +55,7 @@ static void add_left(struct line *line, const char *what, uint64_t limit, uint64
     add(line, "%s %s left", number_grouped(limit > used ? limit - used : 0).at, what);
 }
 
-/* What is left of limits. */
+/* Adds what remains of each limit. */
 static void add_limits(struct line *line, const struct search_limit_options *limit,
                        const struct search_figures *f) {
   if (limit->seconds > 0)

@@ -12,7 +12,7 @@ struct propositions {
   uint64_t undefined; /* evaluating it is a model error */
 };
 
-/* 0 if the system is no product. */
+/* 0 if the system is not a product. */
 uint32_t propositions_count(const struct ts *);
 const char *propositions_text(const struct ts *, uint32_t i);
 

@@ -1,4 +1,4 @@
-/* run_json.c - a run as JSON: states and steps, for programs and for pages. */
+/* run_json.c - a run as JSON, for programs and for the HTML page. */
 #include "report/run_json.h"
 
 #include "report/inside.h"
@@ -30,7 +30,7 @@ static void write_state(struct json *json, const char *key, const struct ts_shap
   json_close_object(json);
 }
 
-/* What the model itself makes of a state, or null. */
+/* The model's own text for a state, or null if it has none. */
 static void write_own_state(struct json *json, const char *key, const struct ts_shape *shape,
                             const uint8_t *state) {
   char text[WORDING_STATE];
@@ -77,8 +77,7 @@ static void write_place(struct json *json, const struct ts_place *place) {
     json_unsigned(json, "line", place->line);
 }
 
-/* One process's part of the step; what was sent, received and printed is with the first part.
- */
+/* Writes one process's part of an action. Messages and prints go with the first mover. */
 static void write_move(struct writing *w, const struct ts_mover *m, uint32_t inner,
                        bool is_first) {
   struct json *json = w->json;
@@ -146,6 +145,7 @@ static void write_step(struct writing *w, uint32_t n, const struct ts_edge *edge
   json_close_object(w->json);
 }
 
+/* The callback for search_replay(). */
 static bool write(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
                   uint32_t length) {
   struct writing *w = context;
@@ -165,7 +165,8 @@ static bool write(void *context, uint32_t n, const struct ts_edge *edge, const u
   return !ferror(w->json->file);
 }
 
-/* The run must be one of the model: `steps` is opened with its first state. */
+/* The trail must be a run of the model, because replay_step() opens the array "steps" at the
+ * initial state. */
 static void write_run(struct writing *w, const struct search_trail *trail,
                       struct budget *budget) {
   search_replay(w->ts, trail, budget, write, w);

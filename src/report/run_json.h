@@ -1,6 +1,6 @@
-/* run_json.h - a run as JSON: states and steps, for programs and for pages.
+/* run_json.h - a run as JSON, for programs and for the HTML page.
  *
- * The first state is written whole, of the others what changed, and the last one whole again.
+ * The first and last states are written in full. Each step lists only what it changes.
  */
 #ifndef CAIRN_REPORT_RUN_JSON_H
 #define CAIRN_REPORT_RUN_JSON_H
@@ -11,10 +11,10 @@
 #include "search/search.h"
 #include "ts/ts.h"
 
-/* Longer runs are cut in the middle where `all` is not asked for. */
+/* A run with more steps loses its middle, unless `all` is set. */
 #define RUN_JSON_MOST 10000u
 
-/* The object `key`, or null if it cannot be replayed. */
+/* Replays the trail and writes the run under `key`, or null if the budget is exhausted. */
 void run_json_write(struct json *, const char *key, const struct ts *,
                     const struct search_trail *, bool all, struct budget *);
 

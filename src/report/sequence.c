@@ -1,10 +1,10 @@
-/* sequence.c - a run as a message chart: which lines it has. How they are drawn is in
- * sequence_text.c and sequence_svg.c.
+/* sequence.c - computes the rows of a message sequence chart. sequence_text.c and
+ * sequence_svg.c draw them.
  *
- * A line for each step, a column for each process that moves. A handshake is an arrow from the
- * sender to the receiver. A message that waits in a channel is a number at its sender, and
- * where it is received an arrow from the sender's column: that of the earliest message of this
- * channel with these values that was not received yet.
+ * There is a row for each step, and a column for each process that moves. A rendezvous is an
+ * arrow from the sender to the receiver. A buffered message gets a number when it is sent, and
+ * an arrow from the sender's column when it is received. A receive is matched with the earliest
+ * unreceived message that has the same channel and values.
  */
 #include "report/sequence.h"
 
@@ -14,10 +14,10 @@
 
 #include <string.h>
 
-/* More processes are not shown. */
+/* Further processes are not shown. */
 #define SEQUENCE_MOST 64u
 
-struct message { /* that was sent */
+struct message { /* a message that was sent */
   const char *channel, *text;
   uint32_t column, step, number;
   bool is_received;
@@ -30,12 +30,12 @@ struct sequence {
   struct inside *inside; /* or NULL */
   uint8_t *previous;
   uint32_t length, step;
-  bool prints; /* else columns are only found */
+  bool prints; /* false in the first pass, which only finds the columns */
   uint32_t n_columns;
   const char *name[SEQUENCE_MOST]; /* of the processes, by column */
-  struct sequence_row row;         /* the one that is drawn */
-  uint32_t mover;                  /* column of who moves, where notes are told */
-  uint32_t waited;                 /* messages that were no halves of handshakes */
+  struct sequence_row row;         /* the row being built */
+  uint32_t mover;                  /* the column of the moving process, for draw_note() */
+  uint32_t waited;                 /* buffered messages so far, which gives their numbers */
   struct {
     struct message *at;
     uint32_t n, capacity;
@@ -44,7 +44,7 @@ struct sequence {
 
 /* ---- rows ---- */
 
-/* Both halves of a handshake on one line are one arrow: so a line has two marks at most. */
+/* Adds a mark to the row. Two are enough, since a rendezvous becomes a single arrow. */
 static void mark(struct sequence *s, uint32_t from, uint32_t to, const char *text) {
   if (s->row.n < sizeof s->row.mark / sizeof s->row.mark[0])
     s->row.mark[s->row.n++] = (struct sequence_mark){from, to, text};
@@ -62,7 +62,8 @@ static void end_line(struct sequence *s) {
 
 /* ---- columns ---- */
 
-/* By the name of who moves: models in C have no components for their processes. */
+/* The mover's column, which the first pass creates; TS_NONE if it is not shown. Columns go by
+ * name, because models in C have no components for their processes. */
 static uint32_t column_of(struct sequence *s, const struct ts_mover *m) {
   const char *name = steps_mover(s->ts->shape, m);
   if (*name == '\0')
@@ -88,7 +89,7 @@ static void send(struct sequence *s, const struct inside_note *note) {
   local(s, s->mover, arena_printf(s->arena, "%s!%s  #%u", m->channel, m->text, m->number));
 }
 
-/* Both halves are on one line. */
+/* The pending send was half of a rendezvous: takes back its mark and its number. */
 static void handshake(struct sequence *s) {
   s->row.n = 0;
   s->waited--;
@@ -117,8 +118,8 @@ static void receive(struct sequence *s, const struct inside_note *note) {
 
 struct part {
   struct sequence *s;
-  bool is_shown; /* by a message */
-  bool waits;    /* a line is drawn and not printed: it may be half of a handshake */
+  bool is_shown; /* the current action was drawn as a message */
+  bool waits;    /* the row holds a send that may turn out to be half of a rendezvous */
 };
 
 static void tell(void *context, const struct inside_note *note) {
@@ -142,7 +143,8 @@ static void tell(void *context, const struct inside_note *note) {
   part->waits = false;
 }
 
-/* What an edge of a language without messages in its traces says of a handshake. */
+/* The label of a rendezvous in a language that does not trace messages (DVE): the action's sync
+ * clause, or else its whole text. */
 static const char *handshake_text(struct sequence *s, const char *text) {
   const char *sync = text == NULL ? NULL : strstr(text, "sync ");
   if (sync == NULL)
@@ -178,7 +180,7 @@ static void find_columns(struct sequence *s, const struct ts_action *action) {
     column_of(s, &action->mover[m]);
 }
 
-/* An event that the model has words of its own for. */
+/* Draws an event with the model's own text for it. False if there is none. */
 static bool draw_own_words(struct sequence *s, struct ts_event event) {
   const struct ts_action *action = &s->ts->shape->action[event.action];
   char text[256];
@@ -221,7 +223,7 @@ static bool follow(void *context, uint32_t n, const struct ts_edge *edge, const 
   return !ferror(s->pen.out);
 }
 
-/* Twice: to find the columns, and to draw. */
+/* Replays the trail twice: first to find the columns, then to draw. */
 static void draw(struct sequence *s, const struct search_trail *trail, struct budget *budget) {
   search_replay(s->ts, trail, budget, follow, s);
   s->prints = true;

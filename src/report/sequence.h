@@ -1,5 +1,5 @@
-/* sequence.h - a run as a message chart: processes as columns, messages as arrows between them.
- */
+/* sequence.h - a run as a message sequence chart: a column per process, an arrow per
+ * message. */
 #ifndef CAIRN_REPORT_SEQUENCE_H
 #define CAIRN_REPORT_SEQUENCE_H
 
@@ -11,11 +11,11 @@
 
 struct sequence_pen;
 
-/* Draws the run that the trail is; the arena's guard is jumped to where memory runs out. */
+/* Replays the trail and draws it. The arena jumps to its guard if memory runs out. */
 void sequence_draw(const struct ts *, const struct search_trail *, struct budget *,
                    struct arena *, const struct sequence_pen *);
 
-/* With these: as text, for a terminal; as SVG, with one line as its title. */
+/* The pens: text for a terminal, and SVG with a one-line title. */
 struct sequence_pen sequence_text(FILE *);
 struct sequence_pen sequence_svg(FILE *, const char *title);
 

@@ -1,7 +1,8 @@
-/* sequence_svg.c - a message chart as SVG.
+/* sequence_svg.c - a message sequence chart as SVG.
  *
- * The file works alone, in a browser as in a text: no script, no font, no other file. What is
- * cut to fit is whole in the title of its mark, which browsers show under the pointer.
+ * The file is self-contained, with no scripts, fonts or links, so it can be viewed or embedded
+ * anywhere. A label that is cut to fit keeps its full text in a title element, which browsers
+ * show as a tooltip.
  */
 #include "report/sequence.h"
 
@@ -12,13 +13,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define SVG_NUMBER 44u  /* width of the steps' numbers */
+#define SVG_NUMBER 44u  /* width of the step numbers */
 #define SVG_COLUMN 190u /* from one process to the next */
-#define SVG_TOP    70u  /* where the first row is */
+#define SVG_TOP    70u  /* y of the first row */
 #define SVG_ROW    24u
-#define SVG_LETTER 7.3 /* width of a letter of the font, a little more than most have */
+#define SVG_LETTER 7.3 /* width of a character, a little more than in most fonts */
 
-/* Text, of which at most `most` characters are shown. What is no character is shown as one. */
+/* Writes at most `max_chars` characters of escaped text. Invalid UTF-8 and control characters
+ * become the replacement character. */
 static void put(FILE *out, const char *text, uint32_t most) {
   uint32_t n = 0;
   for (const unsigned char *c = (const unsigned char *)text; *c != '\0'; n++) {
@@ -45,7 +47,7 @@ static uint32_t letters(uint32_t width) {
   return (uint32_t)(width / SVG_LETTER);
 }
 
-/* Rows go to a text of their own, as their number comes first in the file. */
+/* Rows are buffered, because the header of the file needs their number. */
 static void begin(struct sequence_pen *pen) {
   pen->to = open_memstream(&pen->body, &pen->size);
 }

@@ -1,4 +1,4 @@
-/* sequence_text.c - a message chart as text. */
+/* sequence_text.c - a message sequence chart as text. */
 #include "report/sequence.h"
 
 #include "report/sequence_pen.h"
@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-#define TEXT_NUMBER 6u /* columns of the step's number */
+#define TEXT_NUMBER 6u /* width of the step numbers */
 #define TEXT_LEAST  14u
 #define TEXT_MOST   30u
 #define TEXT_WIDTH  (TEXT_NUMBER + 64u * TEXT_MOST)
@@ -22,7 +22,8 @@ static uint32_t place_of(const struct line *line, uint32_t column) {
   return TEXT_NUMBER + column * line->pen->width;
 }
 
-/* Text from `at` on, at most `most` bytes; what has no place of one column is a "?". */
+/* Copies at most `max_bytes` of text to position `at`, ending with "~" if it is cut. Bytes
+ * outside printable ASCII become "?". */
 static void put(struct line *line, uint32_t at, const char *text, uint32_t most) {
   uint32_t n = 0;
   for (; text[n] != '\0' && n < most && at + n < TEXT_WIDTH; n++)
@@ -51,7 +52,7 @@ static void arrow(struct line *line, const struct sequence_mark *m) {
     put(line, low + 4, m->text, high - low - 7);
 }
 
-/* As wide as lines allow, and not narrower than is of use. */
+/* Divides the line width among the columns, within bounds, and prints their names. */
 static void begin(struct sequence_pen *pen) {
   struct line line = {.pen = pen};
   const uint32_t n = pen->n_columns;

@@ -10,12 +10,12 @@
 
 #include <string.h>
 
-/* Of a long atomic sequence that many statements are shown, the first and the last ones. */
+/* A long atomic sequence is shown by this many first and last statements. */
 #define STEPS_HEAD   8u
 #define STEPS_TAIL   4u
-/* Room for a place. */
+/* Buffer size for a source position. */
 #define STEPS_PLACE  300
-/* The longest place, and the longest name, for which a column is widened. */
+/* Longer positions and process names do not widen their columns. */
 #define STEPS_FAR    40
 #define STEPS_WIDEST 24
 
@@ -80,8 +80,7 @@ static uint32_t first_shown(const struct ts_shape *shape) {
   return shape->product_of != NULL;
 }
 
-/* What the model itself makes of a state; `before`: not if it would be the same as of that one.
- */
+/* Prints the model's own text for a state, unless it equals that for `before` (or NULL). */
 static void print_own_state(const struct steps *steps, const uint8_t *before,
                             const uint8_t *state) {
   char text[WORDING_STATE], old[WORDING_STATE];
@@ -135,8 +134,8 @@ static int name_width(const struct ts_shape *shape, const struct ts_mover *m) {
   return (int)strlen(steps_mover(shape, m));
 }
 
-/* Where control is given by the place in the text: locations have names of their own only where
- * the text has a label. */
+/* True if control locations are source positions, as in Promela. They then have a name only
+ * where the source has a label. */
 static bool goes_by_statements(const struct ts_shape *shape) {
   return ts_notes(shape)->n_statements > 0;
 }
@@ -198,7 +197,7 @@ const char *steps_statement(const struct ts_shape *shape, const struct ts_mover 
   return *text == '\0' && goes_by_statements(shape) ? "the process ends" : text;
 }
 
-/* What a mover does: the statement, and where that is said by locations, those. */
+/* The mover's statement, preceded by "from -> to" in languages with named locations. */
 static void mover_text(const struct ts_shape *shape, const struct ts_mover *m, char *text,
                        size_t size) {
   const char *statement = steps_statement(shape, m);
@@ -211,8 +210,8 @@ static void mover_text(const struct ts_shape *shape, const struct ts_mover *m, c
     snprintf(text, size, "%s", statement);
 }
 
-/* Who moves and where is not repeated within a step; `last` is NULL for the first line of it.
- */
+/* Prints one mover's line. The process and position are omitted if they repeat those of `last`,
+ * which is NULL on the first line of a step. */
 static void print_mover(const struct steps *steps, const char *number, const struct ts_mover *m,
                         const struct ts_mover *last) {
   const struct ts_shape *shape = steps->ts->shape;
@@ -261,7 +260,7 @@ static bool told_by_movers(const struct ts_shape *shape, uint32_t slot, const ui
   return false;
 }
 
-/* Processes that are there now and were not, and the other way round. */
+/* Lists the processes that the step started or removed. */
 static void list_lives(struct list *list, const uint8_t *before, const uint8_t *after) {
   const struct ts_shape *shape = list->steps->ts->shape;
   for (uint32_t i = 0; i < shape->n_variables; i++) {
@@ -323,7 +322,8 @@ static void note_that(void *context, const struct inside_note *note) {
   *(bool *)context = true;
 }
 
-/* The middle of a long atomic sequence, but for what is sent, received and printed. */
+/* True for the middle statements of a long atomic sequence, unless they send, receive or
+ * print. */
 static bool is_left_out(const struct steps *steps, uint32_t i, uint32_t n) {
   bool tells = false;
   if (steps->full || n <= STEPS_HEAD + STEPS_TAIL + 1 || i < STEPS_HEAD || i + STEPS_TAIL >= n)
@@ -392,8 +392,8 @@ void steps_output(const struct steps *steps, struct ts_event event, const uint8_
     inside_each(steps->inside, steps->ts->shape, i, put_print, steps->out);
 }
 
-/* Adds what the movers of one action do, after a bar. `statements`: without locations, but
- * where there is nothing else. */
+/* Appends the movers of one action, separated by bars. With `statements`, locations appear only
+ * for a mover that has no statement. */
 static void label_action(const struct ts_shape *shape, const struct ts_action *action,
                          bool statements, char *text, size_t size) {
   for (uint32_t m = 0; m < action->n_movers; m++) {
@@ -433,7 +433,7 @@ void steps_label(const struct ts *ts, const struct steps_labelling *how, const u
       *c = '?';
 }
 
-/* Where the cycle of a lasso begins and ends. */
+/* Marks the beginning or end of a lasso's cycle, if it is at step n. */
 static void print_cycle(const struct steps *steps, uint32_t n) {
   const uint32_t begins = steps->n_events - steps->n_cycle;
   if (steps->n_cycle == 0)
@@ -451,7 +451,8 @@ static void print_cycle(const struct steps *steps, uint32_t n) {
             style_on(steps->color, STYLE_BAD), begins, style_off(steps->color));
 }
 
-/* All values at first and with whole states, else those that have changed. */
+/* Prints the propositions that changed; all of them in the first state, after omitted steps and
+ * with `full`. */
 static void print_propositions(struct steps *steps, uint32_t n, const uint8_t *state,
                                uint32_t length) {
   const struct propositions values = propositions_read(steps->ts, state, length);

@@ -1,8 +1,8 @@
 /* steps.h - states and steps of a run as text.
  *
- * A step is shown as who moved, where in the text, and the statement; below it
- * the variables that changed. A mover's own change of location is shown by the
- * statement and not repeated. The state of a claim is left out; its propositions are shown.
+ * A step shows the process that moved, the source position and the statement, and below them
+ * the variables that changed. The mover's own change of location is not listed, since the
+ * statement shows it. The state of a claim is left out, but its propositions are shown.
  */
 #ifndef CAIRN_REPORT_STEPS_H
 #define CAIRN_REPORT_STEPS_H
@@ -21,58 +21,58 @@ struct steps {
   FILE *out;
   bool full; /* whole states instead of changes */
   bool color;
-  int columns; /* lines are wrapped there: steps_columns(), once */
+  int columns; /* the line width, from steps_columns() */
   int process_width, place_width, number_width;
-  /* steps_replay(): which steps are shown; [from, to) is left out. */
+  /* For steps_replay(): steps in [skip_from, skip_to) are left out. */
   uint32_t skip_from, skip_to;
-  uint32_t n_events, n_cycle; /* the same: of the trail; n_cycle 0: there is no cycle */
+  uint32_t n_events, n_cycle; /* of the trail; n_cycle is 0 if it has no cycle */
   bool grows;                 /* the cycle leads to a larger marking */
-  struct inside *inside;      /* how the steps of an event are found, or NULL */
+  struct inside *inside;      /* finds the steps inside an event, or NULL */
   uint8_t *previous;
   uint32_t previous_length;
-  struct propositions values; /* in that state */
+  struct propositions values; /* in the previous state */
 };
 
-/* The column widths are worked out once. False if the budget is exhausted. */
+/* Computes the column widths and allocates buffers. False if the budget is exhausted. */
 bool steps_open(struct steps *, const struct ts *, FILE *out, struct budget *);
 void steps_close(struct steps *, struct budget *);
 
-/* A state; without `full` what is zero is left out. */
+/* Prints a state. Zero variables and empty channels are omitted unless `full` is set. */
 void steps_state(const struct steps *, const uint8_t *state, bool full);
 
-/* The values of the propositions in `which` after a label; nothing if there are none. */
+/* Prints `label` and the values of the propositions in `which`, if there are any. */
 void steps_propositions(const struct steps *, const char *label, struct propositions,
                         uint64_t which);
 
-/* One step, from `before` to `after` (NULL: the event has no successor). */
+/* Prints the step from `before` to `after`, which is NULL if the event has no successor. */
 void steps_step(const struct steps *, uint64_t number, const struct ts_edge *edge,
                 const uint8_t *before, uint32_t before_length, const uint8_t *after);
 
-/* Only what the model prints in an event. */
+/* Prints only the output of the event's print statements. */
 void steps_output(const struct steps *, struct ts_event, const uint8_t *before,
                   uint32_t length);
 
-/* Lines are wrapped at this column: of the terminal, else 96. */
+/* The line width: the terminal's, or else 96. */
 int steps_columns(FILE *);
 
-/* The most steps inside an event that are listed. */
+/* At most this many steps inside an event are listed. */
 #define STEPS_INNER 256u
 
-/* The name of who moves; "" if nobody does. */
+/* The name of the moving process; "" if there is none. */
 const char *steps_mover(const struct ts_shape *, const struct ts_mover *);
 
-/* The statement that it executes; of the end of a process that word. */
+/* The text of the mover's statement, or "the process ends". */
 const char *steps_statement(const struct ts_shape *, const struct ts_mover *);
 
-/* The actions of the steps inside an event, at most STEPS_INNER; an event without such is its
- * own action. `inside` as for steps_label(). */
+/* Stores the actions of the steps inside an event, at most STEPS_INNER, and returns their
+ * number. An event without inner steps gives its own action. `inside` may be NULL. */
 uint32_t steps_inner(const struct ts *, struct inside *, const uint8_t *before, uint32_t length,
                      struct ts_event, uint32_t *action);
 
 struct steps_labelling {
-  struct inside *inside; /* finds the steps inside; or NULL */
-  uint32_t length;       /* of the state before */
-  bool statements;       /* no locations, where a picture shows them beside it */
+  struct inside *inside; /* finds the steps inside an event, or NULL */
+  uint32_t length;       /* of the source state */
+  bool statements;       /* omit locations, which the graph's nodes already show */
 };
 
 /* The statements of an event on one line: "P_0: NCS -> choose {…}; Q: …". Cut to

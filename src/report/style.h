@@ -1,4 +1,4 @@
-/* style.h - colour for terminals, or nothing. */
+/* style.h - ANSI colour codes, which become empty strings when colour is off. */
 #ifndef CAIRN_REPORT_STYLE_H
 #define CAIRN_REPORT_STYLE_H
 

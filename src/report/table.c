@@ -1,6 +1,6 @@
 /* table.c - a table of texts and numbers, written for people or for programs.
  *
- * Widths count code points, not bytes, so that a "µ" does not bend a column.
+ * Widths count code points, not bytes, so that a "µ" does not misalign a column.
  */
 #include "report/table.h"
 
@@ -18,7 +18,7 @@ enum cell_kind { CELL_UNKNOWN, CELL_NUMBER, CELL_TEXT };
 struct cell {
   enum cell_kind kind;
   double number;
-  const char *text; /* as people see it */
+  const char *text; /* as displayed */
 };
 
 struct table {
@@ -34,7 +34,7 @@ struct table {
   } cells;
 };
 
-/* Control bytes would bend lines, and a tab would be another cell. */
+/* Replaces control characters, which would break lines or start a new TSV cell, by spaces. */
 static const char *one_line(struct arena *arena, const char *text) {
   char *copy = arena_text(arena, text, strlen(text));
   for (char *c = copy; *c != '\0'; c++)
@@ -61,7 +61,7 @@ void table_text(struct table *t, const char *text) {
   *cell = (struct cell){.kind = CELL_TEXT, .text = copy};
 }
 
-/* Three or four digits say all that a measurement knows; counts are in full. */
+/* Rounds a measurement to three or four digits. Counts are shown in full. */
 static const char *rounded(struct arena *arena, double v) {
   double size = fabs(v);
   if (size < 1e15 && (size >= 999.5 || floor(size) == size))
@@ -91,7 +91,7 @@ static uint32_t rows_of(const struct table *t) {
   return t->columns.n == 0 ? 0 : t->cells.n / t->columns.n;
 }
 
-/* A column is of numbers if one of its cells is. */
+/* A column is numeric if any of its cells is. */
 static bool numeric(const struct table *t, uint32_t column) {
   for (uint32_t i = 0; i < rows_of(t); i++)
     if (cell_at(t, i, column)->kind == CELL_NUMBER)
@@ -184,7 +184,7 @@ static void write_tsv(const struct table *t, FILE *out) {
     }
 }
 
-/* Written without rounding: a count, or bytes. */
+/* True for an integer that a double represents exactly. */
 static bool exact_count(double number) {
   return fabs(number) < 9e15 && floor(number) == number;
 }

@@ -12,15 +12,15 @@ enum table_format { TABLE_TEXT, TABLE_TSV, TABLE_JSON, TABLE_MARKDOWN };
 struct table;
 
 struct table *table_open(struct arena *, const char *title);
-/* All columns first, then the cells row by row. Texts are copied. */
+/* Add all columns first, then the cells row by row. Strings are copied. */
 void table_column(struct table *, const char *header);
 void table_text(struct table *, const char *);
 void table_number(struct table *, double);
 void table_unknown(struct table *);
 
-/* TSV has full numbers and a line of headers; JSON is an object with `title` and `rows`,
- * objects by header, with counts in full. For people numbers are rounded, and unknown cells
- * show "-". */
+/* TSV has a header line and unrounded numbers. JSON is an object with `title` and `rows`, each
+ * row keyed by the headers, and has exact counts. Text and Markdown round numbers and show
+ * unknown cells as "-". */
 void table_write(const struct table *, enum table_format, FILE *);
 
 #endif

@@ -1,9 +1,8 @@
 /* trailfile.c - writing and reading counterexamples.
  *
- * The reader takes exactly what the writer writes: a file that was cut, joined
- * or edited by accident is refused at the place where it went wrong, instead of
- * showing some other run. A file may come from anywhere, so every number is
- * bounded before it is believed.
+ * The reader accepts exactly what the writer writes. A file that was truncated, concatenated or
+ * edited by accident is refused at the position of the damage, instead of showing some other
+ * run. Files are untrusted, so every number is bounded before it is used.
  */
 #include "report/trailfile.h"
 
@@ -88,7 +87,7 @@ struct reader {
   uint32_t at;      /* next byte */
   uint32_t end;     /* of the current line, without its newline */
   bool has_options; /* format 2 and later */
-  bool has_claims;  /* format 3 */
+  bool has_claims;  /* format 3 and later */
 };
 
 static bool damaged(struct reader *r, const char *expected) {
@@ -98,8 +97,8 @@ static bool damaged(struct reader *r, const char *expected) {
   return false;
 }
 
-/* Goes to the next line; false if the text is over. A line without a newline at
- * its end is one that was cut. */
+/* Finds the end of the next line. A line without a newline means that the file is truncated:
+ * reports that and returns false. */
 static bool next_line(struct reader *r, const char *expected) {
   const char *text = r->source->text;
   const char *newline = memchr(text + r->at, '\n', r->source->length - r->at);
@@ -163,7 +162,7 @@ static bool take_hash(struct reader *r, uint64_t *hash) {
   return true;
 }
 
-/* The rest of the line, unescaped; never empty. */
+/* Reads the rest of the line, which must not be empty, and decodes its escapes. */
 static bool take_text(struct reader *r, const char **value) {
   const char *text = r->source->text;
   if (r->at == r->end)
@@ -189,7 +188,8 @@ static bool take_text(struct reader *r, const char **value) {
   return true;
 }
 
-/* Each line of Spin's trails is three numbers with colons between them. */
+/* Reports an error and returns true if the first line is from a Spin trail: three numbers
+ * separated by colons. */
 static bool is_of_spin(const struct reader *r) {
   const char *at = r->source->text;
   for (uint32_t i = 0; i < 3; i++) {
@@ -230,8 +230,8 @@ static bool read_head(struct reader *r, struct trailfile *trail) {
   return take_text(r, &trail->model) && finish_line(r);
 }
 
-/* Lines that begin with a word, from the next line on; the line after them is the current one.
- */
+/* Reads consecutive lines that begin with `word`, starting at the current one. The line after
+ * them becomes current. */
 static bool read_texts(struct reader *r, const char *word, const char *const **text,
                        uint32_t *n) {
   struct {
@@ -256,7 +256,7 @@ static bool read_meaning(struct reader *r, struct trailfile *trail) {
   return read_texts(r, "invariant ", &trail->invariant, &trail->n_invariants);
 }
 
-/* Present only where the layout was made anew. */
+/* Present only if the model had to be laid out again. */
 static bool read_places(struct reader *r, uint32_t *places) {
   if (!take_word(r, "places "))
     return true;
@@ -270,7 +270,7 @@ static bool read_places(struct reader *r, uint32_t *places) {
   return finish_line(r) && next_line(r, "'initial'");
 }
 
-/* Present only where a search that an earlier release began needs format 4. */
+/* Present only if a search begun by an earlier release needs format 4. */
 static bool read_legacy(struct reader *r, struct trailfile *trail) {
   if (trail->format < 4 || !take_word(r, "legacy"))
     return true;
@@ -278,7 +278,7 @@ static bool read_legacy(struct reader *r, struct trailfile *trail) {
   return finish_line(r) && next_line(r, "'initial'");
 }
 
-/* Present only where statements were merged. */
+/* Present only if statements were merged. */
 static bool read_merge(struct reader *r, struct trailfile *trail) {
   trail->merges = take_word(r, "merge");
   if (trail->merges && trail->merging == TS_MERGE_USUAL && take_word(r, " fair"))
@@ -291,7 +291,7 @@ static bool read_labels(struct reader *r, const char *line, bool *is_there) {
   return !*is_there || (finish_line(r) && next_line(r, "'initial'"));
 }
 
-/* Present only where a claim ran beside the model. */
+/* Present only if a claim ran with the model. */
 static bool read_claim(struct reader *r, struct trailfile *trail) {
   if (!r->has_claims || !take_word(r, "claim "))
     return true;
@@ -313,7 +313,7 @@ static bool read_fairness(struct reader *r, struct trailfile *trail) {
   return finish_line(r) && next_line(r, "'initial'");
 }
 
-/* Present only after a lasso; the line after it is the current one. */
+/* Present only for a lasso. The line after it becomes current. */
 static bool read_cycle(struct reader *r, struct search_trail *trail) {
   if (!r->has_claims || !take_word(r, "cycle "))
     return true;

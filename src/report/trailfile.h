@@ -1,32 +1,33 @@
 /* trailfile.h - counterexamples on disk.
  *
- * A small text format, one fact per line, in this order:
+ * A trail is a small text file with one fact per line, in this order:
  *
- *   cairn trail 4                    format version
- *   model 1b2c3d4e5f607182 NAME      hash of the model, its file name
- *   option define=N=3                one line per option that changes what the model means
- *   invariant EXPR                   one line per --invariant of the run
- *   places 32                        processes that the model is laid out for, if it
- *                                    did not find out by itself; of a net, the bits of
- *                                    counters that were widened
- *   legacy                           read the model as in version 3
- *   merge [fair]                     statements of the model were merged, if they were
- *   labels acceptance                or progress, or both lines: these were checked as well
- *   claim NAME                       the claim that ran beside the model, if one did
- *   general                          its automaton with several marks, if it was that
- *   fairness weak                    or strong, if the search for this cycle assumed it
- *   initial 0                        which initial state
- *   events 2                         how many lines follow
- *   12 0                             action and choice of each event
+ *   cairn trail 4                 format version
+ *   model 1b2c3d4e5f607182 NAME   the model's hash and file name
+ *   option define=N=3             one line per option that changes what the model means
+ *   invariant EXPR                one line per --invariant
+ *   places 32                     the number of process slots, if it had to grow; for a
+ *                                 net, the bits of the widened counters
+ *   legacy                        read the model as in version 3
+ *   merge [fair]                  statements were merged
+ *   labels acceptance             or progress, or both lines: these were also checked
+ *   claim NAME                    the claim that ran with the model, if any
+ *   general                       its generalised automaton was used
+ *   fairness weak                 or strong, if the search for this cycle assumed it
+ *   initial 0                     which initial state
+ *   events 2                      how many lines follow
+ *   12 0                          action and choice of each event
  *   7 0
- *   cycle 1                          that many of them, the last ones, are a cycle, if there is
- * one error assertion 3 after          kind; index or "-"; "in" the last event or after it end
+ *   cycle 1                       for a lasso: how many of the last events form the cycle
+ *   error assertion 3 after       kind; index or "-"; "in" the last event or "after" it
+ *   end
  *
- * In names and expressions control bytes and backslashes are written \xHH.
- * The hash covers the text, the options and the invariants, so a trail fits one model only.
- * Version 3 is read with TS_MERGE_LEGACY and revision 0 of the language, and is written where
- * neither matters and no fairness was assumed. Versions 1 and 2, which are still read, have no
- * claims and cycles, and 1 has no options.
+ * In names and expressions, control bytes and backslashes are written \xHH. The hash covers the
+ * text, the options and the invariants, so a trail fits one model only.
+ *
+ * Version 3 is read with TS_MERGE_LEGACY and revision 0 of the language. It is still written if
+ * neither matters and no fairness was assumed. Versions 1 and 2 can be read; they have no
+ * claims or cycles, and 1 has no options.
  */
 #ifndef CAIRN_REPORT_TRAILFILE_H
 #define CAIRN_REPORT_TRAILFILE_H
@@ -44,29 +45,29 @@ struct trailfile {
   uint32_t n_options, n_invariants;
   const char *const *option; /* "NAME=VALUE" or "NAME", as after the dashes of a command line */
   const char *const *invariant;
-  const char *claim;             /* by its name; NULL: none */
-  bool general;                  /* its automaton with several marks */
+  const char *claim;             /* its name, or NULL */
+  bool general;                  /* the claim's generalised automaton was used */
   enum search_fairness fairness; /* assumed by the search; recorded for lassos only */
-  uint32_t places;               /* as of struct ts_shape */
+  uint32_t places;               /* as in struct ts_shape; 0 if there is no line "places" */
   bool merges;                   /* statements are merged */
   enum ts_merging merging;       /* by this rule */
-  bool acceptance, progress; /* labels that were checked beside the claim, if that matters */
+  bool acceptance, progress;     /* labels checked along with the claim, if that matters */
   bool is_revised;           /* for writing: the model means something else under format 3 */
   struct search_error error; /* with the trail; its events live in the arena */
 };
 
-/* Writes all of it; errors show in ferror(out). */
+/* Writes a whole trail. Errors show in ferror(out). */
 void trailfile_write(FILE *out, const struct trailfile *);
 
-/* The first lines of it: which model, with which options. */
+/* Writes only the first lines: the format, the model and its options. */
 void trailfile_write_head(FILE *out, const struct trailfile *);
 
-/* Whether a file has the run of another model file, or of the same one with other options;
- * claims, formulas and invariants do not count. False if it is none, or cannot be read. */
+/* True if `path` holds a trail of another model file, or of the same one with other options.
+ * Claims, formulas and invariants are ignored. False if it is not a trail or cannot be read. */
 bool trailfile_is_other(const char *path, const struct trailfile *);
 
-/* Reads strictly: anything unexpected is one error in the diag, at its place,
- * and false. Takes memory in proportion to the text only. */
+/* Parses a trail strictly. On anything unexpected it reports one error with its position and
+ * returns false. Memory use is proportional to the length of the text. */
 bool trailfile_read(struct arena *, struct diag *, const struct source *, struct trailfile *);
 
 #endif

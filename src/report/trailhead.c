@@ -1,8 +1,8 @@
-/* trailhead.c - whose counterexample a file has.
+/* trailhead.c - decides whether an existing trail file belongs to another model.
  *
- * A run of another model, or of the same one with other options, is not written over: it may be
- * what the user is looking at. The model may have changed since, so its hash does not count;
- * nor does what was asked of it (invariants, claims, formulas).
+ * A trail of another model, or of the same one with other options, must not be overwritten,
+ * since the user may still need it. The comparison ignores the hash, because the model may have
+ * been edited, and the properties (invariants, claims, formulas).
  */
 #include "report/trailfile.h"
 
@@ -21,7 +21,7 @@ static bool begins(const char *line, const char *word) {
   return strncmp(line, word, strlen(word)) == 0;
 }
 
-/* The next line that says which model it is, or NULL. */
+/* The next line that identifies the model or its options, or NULL. */
 static const char *next_line(struct head *head) {
   while (getline(&head->line, &head->room, head->file) > 0) {
     char *line = head->line;
@@ -35,7 +35,7 @@ static const char *next_line(struct head *head) {
   return NULL;
 }
 
-/* Models that came from standard input have only their hashes. */
+/* Compares two "model" lines by file. Models from standard input are compared by hash. */
 static bool is_same_model(const char *a, const char *b) {
   const size_t hash = strlen("model 0123456789abcdef ");
   if (strlen(a) < hash || strlen(b) < hash || strcmp(a + hash, "<stdin>") == 0)

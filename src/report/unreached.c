@@ -1,9 +1,9 @@
 /* unreached.c - the statements that no run ever reached, by proctype.
  *
- * Which statements were done the search notes; control was where one begins or leads to.
- * A statement may stand for several edges (an escape is before each statement of
- * the sequence it guards): it was reached if one of them was. So the edges are sorted by
- * template, place and text, and those alike are looked at together.
+ * The search records which edges were executed, and a location counts as reached if such an
+ * edge starts or ends there. One statement may have several edges (an escape precedes each
+ * statement of the sequence it guards), and is reached if any of them is. So edges are sorted
+ * by proctype, position and text, and equal ones are treated together.
  */
 #include "report/unreached.h"
 
@@ -32,8 +32,8 @@ static int compare(const void *a, const void *b) {
   return order != 0 ? order : strcmp(s->text, t->text);
 }
 
-/* Only a complete, exact search of all the system's states knows. An accepting cycle ends a
- * search even with --keep-going. */
+/* Unreached statements are known only after a complete, exact search of the whole system. An
+ * accepting cycle ends a search even with --keep-going. */
 static bool is_known(const struct outcome *run) {
   const struct search_result *r = run->result;
   return r != NULL && r->reached != NULL && r->guarantee == SEARCH_EXACT && !run->is_partial &&
@@ -43,7 +43,7 @@ static bool is_known(const struct outcome *run) {
 
 struct work {
   struct item *item;
-  uint8_t *place; /* by place of control: 1 where it was */
+  uint8_t *place; /* by control location: 1 if it was reached */
   size_t item_bytes;
 };
 
@@ -107,7 +107,8 @@ bool unreached_each(const struct outcome *run, enum unreached_kind kind,
       done |= run->result->reached[w.item[k].number] != 0;
       tried |= was_at(&w, w.item[k].statement->from);
     }
-    bool is_end = w.item[i].statement->is_end; /* it waits for younger processes */
+    /* it may only be waiting for younger processes */
+    bool is_end = w.item[i].statement->is_end;
     if (kind == UNREACHED ? !tried : tried && !done && !is_end)
       tell(context, w.item[i].statement);
   }
@@ -122,7 +123,8 @@ struct printing {
   const char *process;
 };
 
-/* A process that loops forever has an end that no statement leads to: that is no finding. */
+/* True for an end that no statement leads to, as in a process that loops forever. The text
+ * report omits it. */
 static bool is_idle_end(const struct ts_notes *notes, const struct ts_statement *s) {
   for (uint32_t i = 0; s->is_end && i < notes->n_statements; i++)
     if (notes->statement[i].to == s->from && !notes->statement[i].is_end)

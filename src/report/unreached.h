@@ -6,16 +6,16 @@
 #include "report/outcome.h"
 
 enum unreached_kind {
-  UNREACHED,               /* control never was in front of it */
-  UNREACHED_NEVER_POSSIBLE /* it was, but the statement could not be done */
+  UNREACHED,               /* control never arrived at it */
+  UNREACHED_NEVER_POSSIBLE /* control arrived, but it was never executable */
 };
 
-/* Calls `tell` with each statement of the kind that this search has left out, by proctype and
- * then by place. The result must have `reached`. False if memory ran out. */
+/* Calls `visit` with each statement of this kind, ordered by proctype and source position. The
+ * result must have `reached`. False if memory ran out. */
 bool unreached_each(const struct outcome *, enum unreached_kind,
                     void (*tell)(void *context, const struct ts_statement *), void *context);
 
-/* The keys "unreached" and "never_possible": lists of objects, or null. */
+/* Writes the keys "unreached" and "never_possible": arrays of objects, or null if unknown. */
 void unreached_write(struct json *, const struct outcome *);
 
 #endif

@@ -1,4 +1,4 @@
-/* value.c - what a state says, in terms of the model. */
+/* value.c - the values in a state, written as in the model's language. */
 #include "report/value.h"
 
 #include "ts/describe/wording.h"
@@ -22,7 +22,7 @@ void value_number(const struct ts_shape *shape, const struct ts_field *field, in
 
 /* ---- channels ---- */
 
-/* <1, red>, or 1 where a message has one field. */
+/* Formats message i as "<1, red>", or as "1" if it has one field. */
 static void message_text(const struct ts_shape *shape, const struct ts_channel *c, uint32_t i,
                          const uint8_t *state, char *text, size_t size) {
   size_t used = 0;
@@ -39,7 +39,7 @@ static void message_text(const struct ts_shape *shape, const struct ts_channel *
     snprintf(text + used, size - used, c->n_fields == 0 ? "<>" : ">");
 }
 
-/* All messages, or the first ones and how many there are. */
+/* Formats all messages or, if they do not fit, the first ones and the total. */
 static void channel_text(const struct ts_shape *shape, const struct ts_channel *c,
                          const uint8_t *state, char *text, size_t size) {
   const size_t rest = sizeof ", … (4294967295 in all)]";
@@ -59,7 +59,7 @@ static void channel_text(const struct ts_shape *shape, const struct ts_channel *
   snprintf(text + used, size - used, "]");
 }
 
-/* ---- all of a state ---- */
+/* ---- values ---- */
 
 bool value_read(const struct ts_shape *shape, uint32_t slot, const uint8_t *state,
                 struct value *out) {

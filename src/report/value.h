@@ -1,7 +1,8 @@
-/* value.h - what a state says, in terms of the model.
+/* value.h - the values in a state, written as in the model's language.
  *
- * A variable is shown by element, a buffered channel as a whole: c = [<1, red>, <2, green>].
- * A variable that only says which channel is its own is not shown: the channel is.
+ * An array is shown element by element, and a buffered channel as a whole: c = [<1, red>, <2,
+ * green>]. A channel variable that still names its own channel is omitted, since the channel is
+ * shown under that name.
  */
 #ifndef CAIRN_REPORT_VALUE_H
 #define CAIRN_REPORT_VALUE_H
@@ -16,19 +17,19 @@ struct value {
   bool is_zero; /* 0, or a channel without messages */
   bool is_own;  /* a variable whose value is the channel of the same name */
   bool is_channel;
-  uint32_t n_slots; /* from the slot in question on */
+  uint32_t n_slots; /* slots covered, starting at the one that was read */
 };
 
-/* What is shown at a slot, from the lowest on; false: what is there belongs to a slot before,
- * or there is nothing in this state. */
+/* Reads the value that starts at `slot`. False if the slot is hidden, absent from this state,
+ * or part of a value that starts at an earlier slot. */
 bool value_read(const struct ts_shape *, uint32_t slot, const uint8_t *state, struct value *);
 
-/* Whether any of its slots differs. */
+/* True if any slot of the value differs between the two states. */
 bool value_differs(const struct ts_shape *, const struct value *, uint32_t slot,
                    const uint8_t *before, const uint8_t *after);
 
-/* A number as the language would write it: `values` are the names of some (or NULL). Of a
- * channel its name, if there is one of that number in the state. */
+/* Formats a number as the language would: by its name in the field, if it has one, or by the
+ * name of the channel that has this number in the state. */
 void value_number(const struct ts_shape *, const struct ts_field *, int64_t number,
                   const uint8_t *state, char *text, size_t size);
 

@@ -1,7 +1,7 @@
-/* verdict.c - what a run's answer is, and how it is said in one line.
+/* verdict.c - decides the verdict of an outcome and words it in one line.
  *
- * "Verified" needs a complete exact search and every property of the model
- * looked at, or an explicit request for less.
+ * "Verified" needs a complete, exact search that checked every property of the model, unless
+ * the user explicitly asked for fewer.
  */
 #include "report/cycle.h"
 #include "report/number.h"
@@ -18,7 +18,7 @@ static bool unchecked_matters(const struct outcome *run) {
   return run->shape != NULL && run->shape->n_unchecked > 0 && !run->asked;
 }
 
-/* Of questions the answers count, whatever else was found on the way. */
+/* With queries, the verdict depends on whether all were answered, not on errors found. */
 static void judge_answers(struct outcome *run) {
   run->verdict = OUTCOME_VERIFIED;
   for (uint32_t i = 0; i < run->n_answers; i++)
@@ -82,21 +82,21 @@ int outcome_status(const struct outcome *run) {
   return outcome_verdict_status(run->verdict);
 }
 
-/* " (file:line)" where the place is known. */
+/* Appends " (file:line)" if the position is known. */
 static void add_place(char *text, size_t size, const struct ts_place *place) {
   size_t used = strlen(text);
   if (place->file != NULL && used < size)
     snprintf(text + used, size - used, " (%s:%u)", place->file, place->line);
 }
 
-/* An error is a fault of the last event, or a property of the last state. */
+/* True if the error is a fault of the last event, not a property of the last state. */
 static bool is_fault(const struct search_error *error) {
   return error->kind == SEARCH_MODEL_ERROR || error->kind == SEARCH_EXCLUSIVE ||
          ((error->kind == SEARCH_ASSERTION || error->kind == SEARCH_CLAIM) &&
           error->in_last_event);
 }
 
-/* What a claim found; false: the error is none of the claim. */
+/* Describes the violation of a claim. False if the error is not the claim's. */
 static bool claim_text(const struct search_error *error, const struct claim *claim, char *text,
                        size_t size) {
   if (error->kind == SEARCH_CLAIM && error->in_last_event)
@@ -188,7 +188,7 @@ uint64_t outcome_reached(const struct search_figures *f) {
   return f->forgetting.states > 0 ? f->forgetting.reached : f->stored;
 }
 
-/* How many states were reached is an estimate. */
+/* True if the number of states reached is an estimate. */
 static bool is_estimated(const struct search_figures *f) {
   return f->forgetting.states > 0 && !f->forgetting.once;
 }
@@ -229,7 +229,7 @@ static void say_unchecked(const struct outcome *run, FILE *out) {
     fprintf(out, "%s%s", i > 0 ? ", " : "", run->shape->unchecked[i]);
 }
 
-/* Why a search that changes its store ended all the same. */
+/* Says why a migration to another store did not save the search. */
 static void say_unmoved(const struct search_result *r, FILE *out) {
   if (r->cut_in_move)
     fprintf(out, "; states were on their way to the store %s, and not all arrived",
@@ -238,11 +238,11 @@ static void say_unmoved(const struct search_result *r, FILE *out) {
     fprintf(out, "; there was no room to move the states to the store %s", r->next_kind->name);
 }
 
-/* Only breadth-first search, which knows levels, meets each state by a shortest way; if what is
- * chosen leaves events out, errors are met by longer ways, too. */
+/* A depth-limited search covers all states within the limit only if it is breadth-first and
+ * unreduced. Otherwise it may reach a state by a path that is not the shortest. */
 static void say_inconclusive(const struct outcome *run, FILE *out) {
   const struct search_result *r = run->result;
-  if (run->reason != NULL) { /* perhaps there was no search */
+  if (run->reason != NULL) { /* there may have been no search */
     fputs(run->reason, out);
     return;
   }
@@ -277,7 +277,7 @@ static void say_inconclusive(const struct outcome *run, FILE *out) {
   say_unmoved(r, out);
 }
 
-/* That every state was seen is exact; how many there were need not be. */
+/* The search may be exact even though the number of states is an estimate. */
 static void say_verified(const struct outcome *run, FILE *out) {
   const struct search_figures *f = &run->result->figures;
   const struct number n = number_grouped(outcome_reached(f));

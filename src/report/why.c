@@ -1,4 +1,4 @@
-/* why.c - why the run of a counterexample ends as it does. */
+/* why.c - explains how a counterexample ends. */
 #include "report/why.h"
 
 #include "report/json.h"
@@ -8,7 +8,7 @@
 
 #define WHY_TEXT 700u /* longest text about one process; more is cut */
 
-/* ---- finding out ---- */
+/* ---- analysis ---- */
 
 struct finding {
   const struct ts *ts;
@@ -20,6 +20,7 @@ struct finding {
   struct inside *inside;
 };
 
+/* The callback for search_replay(): keeps the last event and the states around it. */
 static bool keep(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
                  uint32_t length) {
   struct finding *f = context;
@@ -87,14 +88,15 @@ bool why_find(const struct ts *ts, const struct search_error *error, struct budg
   return why->is_stuck || why->values != NULL;
 }
 
-/* ---- showing it ---- */
+/* ---- text ---- */
 
-/* The label of where a process is, or NULL: its control location has only a line. */
+/* The label at the process's location, or NULL if it has none. */
 static const char *label_of(const struct ts_waiter *w) {
   return w->at == NULL || strncmp(w->at, "line ", 5) == 0 ? NULL : w->at;
 }
 
-/* Whether the statement is said by what it needs: its condition is in it. */
+/* True if the statement need not be printed: it is empty, or contains the condition that the
+ * explanation quotes. */
 static bool is_said(const struct ts_need *need) {
   const char *end = strstr(need->why, ", is ");
   if (end == NULL)
@@ -147,7 +149,7 @@ static struct widths measure(const struct why *why) {
   return widths;
 }
 
-/* The text, broken between words at the margin; its lines begin at `column`. */
+/* Prints text wrapped between words, with every line starting at `column`. */
 static void print_wrapped(const struct steps *steps, const char *text, int column) {
   FILE *out = steps->out;
   int at = column;
@@ -208,7 +210,7 @@ void why_print(const struct why *why, const struct steps *steps) {
     print_waiter(&why->waiters.at[i], &widths, steps);
 }
 
-/* ---- as JSON ---- */
+/* ---- JSON ---- */
 
 static void write_place(struct json *json, const struct ts_place *place) {
   json_string(json, "file", place->file);

@@ -1,8 +1,9 @@
-/* why.h - why the run of a counterexample ends as it does.
+/* why.h - explains how a counterexample ends.
  *
- * Of a deadlock: where each process is, and what it waits for. Of anything that fails: the
- * values with which it did. Of a lasso: who never moves in its cycle. Worked out once, after
- * the search, from the trail.
+ * For a deadlock, it gives each process's position and what it waits for. For a failed
+ * assertion, invariant or event, it gives the values involved. For a lasso, it lists the
+ * processes that never move in the cycle. All of this is computed once, from the trail, after
+ * the search.
  */
 #ifndef CAIRN_REPORT_WHY_H
 #define CAIRN_REPORT_WHY_H
@@ -14,21 +15,21 @@
 #include "ts/describe/explain.h"
 
 struct why {
-  bool is_stuck;             /* a deadlock or invalid end state: */
-  struct ts_waiters waiters; /* who waits for what */
-  const char *values;        /* with which something failed, or NULL */
+  bool is_stuck;             /* the error is a deadlock or an invalid end state */
+  struct ts_waiters waiters; /* if so, what each process waits for */
+  const char *values;        /* the values that caused a failure, or NULL */
   struct cycle cycle;
 };
 
-/* Replays the trail of the error. What is found is in the arena, whose guard is jumped to
- * where memory runs out. False: nothing is known. */
+/* Replays the error's trail. The result lives in the arena, which jumps to its guard if memory
+ * runs out. False if there is no explanation. */
 bool why_find(const struct ts *, const struct search_error *, struct budget *, struct arena *,
               struct why *);
 
-/* After the last step. */
+/* Prints the explanation, which follows the last step of the counterexample. */
 void why_print(const struct why *, const struct steps *);
 
-/* The array "stuck", or null; the struct may be NULL. */
+/* Writes the array "stuck", or null. The explanation may be NULL. */
 void why_write_json(const struct why *, struct json *);
 
 #endif
