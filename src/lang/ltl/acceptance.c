@@ -1,20 +1,21 @@
-/* acceptance.c - conditions of acceptance, in disjunctive normal form from the beginning.
+/* acceptance.c - acceptance conditions, kept in disjunctive normal form as they are built.
  *
- * A disjunction of Inf is an Inf of a union. So alternatives that differ in Inf only are one
- * conjunction of such unions, as long as these are few: each is a mark of the automaton.
+ * Inf(a) or Inf(b) is Inf of the union of a and b. So alternatives that differ only in Inf can
+ * be combined into one conjunction of such unions. Each union costs the automaton a mark, so
+ * this is done only while they are few.
  */
 #include "lang/ltl/acceptance.h"
 
-/* Alternatives are not put together if that makes more clauses. */
+/* Alternatives are not combined if that takes more clauses than this. */
 #define FEW_CLAUSES 8u
 
-/* Whether whatever b accepts is accepted by a. */
+/* True if a accepts every run that b accepts. */
 static bool is_weaker(struct acceptance_alternative a, struct acceptance_alternative b) {
   return (a.inf & ~b.inf) == 0 && (a.fin & ~b.fin) == 0;
 }
 
-/* Adds an alternative, unless it accepts nothing or nothing new, in place of those that accept
- * nothing more than it. */
+/* Adds an alternative unless it is unsatisfiable or subsumed, and removes those that it
+ * subsumes. Returns false if there are too many. */
 static bool add(struct arena *arena, struct acceptance *list,
                 struct acceptance_alternative added) {
   uint32_t kept = 0;
@@ -60,7 +61,7 @@ bool acceptance_and(struct arena *arena, struct acceptance *a, const struct acce
 
 /* ---- parts ---- */
 
-/* Adds a clause, unless another implies it, in place of those that it implies. */
+/* Adds a clause unless another implies it, and removes those that it implies. */
 static void add_clause(struct acceptance_part *p, uint64_t clause) {
   uint32_t kept = 0;
   for (uint32_t i = 0; i < p->n; i++)
@@ -80,8 +81,8 @@ static struct acceptance_part part_of(struct acceptance_alternative a) {
   return part;
 }
 
-/* The part becomes "it, or this alternative", by distribution. False: the clauses are many, and
- * it is as it was. */
+/* Sets *part to "*part or a", by distribution. Returns false and leaves it unchanged if that
+ * takes too many clauses. */
 static bool unite(struct acceptance_part *part, struct acceptance_alternative a) {
   struct acceptance_part both = {.fin = part->fin};
   for (uint32_t i = 0; i < part->n; i++)

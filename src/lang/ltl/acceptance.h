@@ -1,9 +1,10 @@
-/* acceptance.h - conditions of acceptance: any combination of "again and again" and "at last no
- * more" by and and or, of Rabin's, Streett's, parity and all other kinds.
+/* acceptance.h - general acceptance conditions: any combination of Inf and Fin with and and or.
+ * This includes Rabin, Streett and parity conditions.
  *
- * Marks are on edges. Inf of a mark: a run passes it infinitely often; Fin: it does not. A
- * condition is kept as its alternatives: a run is accepted if it passes all marks in `inf`
- * infinitely often and none of those in `fin`, for one of them. No alternative accepts nothing.
+ * Marks are on edges. Inf(m) holds if a run passes mark m infinitely often, and Fin(m) if it
+ * does not. A condition is kept in disjunctive normal form, as a list of alternatives. An
+ * alternative accepts a run that passes all marks in `inf` infinitely often and all in `fin`
+ * finitely often. The empty list accepts nothing.
  */
 #ifndef CAIRN_LANG_LTL_ACCEPTANCE_H
 #define CAIRN_LANG_LTL_ACCEPTANCE_H
@@ -19,20 +20,22 @@ struct acceptance {
   uint32_t n, capacity;
 };
 
-/* A condition with more alternatives is not made. Streett's has 2^n of n pairs. */
+/* The maximum number of alternatives. A Streett condition with n pairs has 2^n. */
 #define ACCEPTANCE_ALTERNATIVES 256u
 
-/* That of one alternative; {0, 0} accepts everything. */
+/* The condition with a single alternative. {0, 0} accepts every run. */
 struct acceptance acceptance_of(struct arena *, struct acceptance_alternative);
 
-/* *a becomes a or b, a and b. False if there would be too many alternatives. */
+/* Set *a to "a or b" and to "a and b". They return false if there would be too many
+ * alternatives. */
 bool acceptance_or(struct arena *, struct acceptance *a, const struct acceptance *b);
 bool acceptance_and(struct arena *, struct acceptance *a, const struct acceptance *b);
 
 #define ACCEPTANCE_CLAUSES 64u
 
-/* Alternatives with the same Fin, as one: of each clause some mark is passed infinitely often.
- * No clause: whatever does not pass `fin` is accepted. */
+/* Alternatives with the same Fin marks, combined. Their Inf marks are in conjunctive normal
+ * form: some mark of each clause must be passed infinitely often. Without clauses, only `fin`
+ * restricts the run. */
 struct acceptance_part {
   uint64_t fin;
   uint32_t n;
@@ -40,11 +43,11 @@ struct acceptance_part {
 };
 
 struct acceptance_parts {
-  struct acceptance_part *at; /* one without Fin comes first, if there is one */
+  struct acceptance_part *at; /* a part without Fin comes first, if there is one */
   uint32_t n, capacity;
 };
 
-/* The condition in as few parts as can be without many clauses. */
+/* Groups the alternatives into parts, greedily, while each part's clauses stay few. */
 struct acceptance_parts acceptance_parts(struct arena *, const struct acceptance *);
 
 #endif

@@ -1,10 +1,15 @@
-/* alternating.c - the very weak alternating automaton (Gastin and Oddoux 2001, section 3).
+/* alternating.c - builds the very weak alternating automaton (Gastin and Oddoux 2001, section
+ * 3).
  *
- * The moves of a formula follow its expansion: f U g is g, or f and f U g next; f R g is g,
- * and f or f R g next. Two things differ from the paper, both of Babiak and others 2012,
- * section 4. A disjunction after "next" is a state of its own, which leaves the choice to the
- * letter that decides it. And [] <> f is one state that keeps its promise by every move that
- * satisfies f, instead of a state that spawns another.
+ * The moves of a formula follow the expansion laws:
+ *
+ *   f U g  =  g || (f && X (f U g))
+ *   f R g  =  g && (f || X (f R g))
+ *
+ * There are two changes from the paper, both from Babiak and others 2012, section 4. A
+ * disjunction under X is a state of its own, which defers the choice until the letter that
+ * decides it. And [] <> f is a single state that fulfils its promise on every move that
+ * satisfies f; it does not spawn a state for <> f.
  */
 #include "lang/ltl/alternating.h"
 
@@ -14,8 +19,8 @@
 
 struct build {
   struct alternating *a;
-  uint32_t *index; /* of a formula's id; UINT32_MAX: no part */
-  bool *expanded;  /* of a state: its moves are there */
+  uint32_t *index; /* [formula id]: its state; UINT32_MAX if not a subformula */
+  bool *expanded;  /* [state]: its moves have been computed */
   bool failed;
 };
 
@@ -34,14 +39,16 @@ static const uint64_t *join(const struct alternating *a, const uint64_t *x, cons
   return set;
 }
 
-/* Whether whatever is possible by x is so by y. */
+/* True if y subsumes x: it reads x's letters, fulfils x's promises and leaves no more
+ * obligations. */
 static bool needless(const struct alternating *a, const struct alternating_move *x,
                      const struct alternating_move *y) {
   return label_cube_within(x->cube, y->cube) && (x->fulfilled & ~y->fulfilled) == 0 &&
          alternating_subset(a, y->target, x->target);
 }
 
-/* False: too many. */
+/* Adds a move unless it is subsumed, and removes those that it subsumes. Returns false if there
+ * are too many. */
 static bool add(const struct alternating *a, struct alternating_moves *moves,
                 struct alternating_move move) {
   uint32_t kept = 0;
@@ -89,7 +96,7 @@ static void set_formula(const struct build *b, const struct core *f, uint64_t *s
     bits_set(set, b->index[f->id]);
 }
 
-/* Reads any letter and leaves f. */
+/* The move of X f: it reads any letter and leads to f. */
 static struct alternating_move later(const struct build *b, const struct core *f) {
   uint64_t *set = new_set(b->a);
   set_formula(b, f, set);
@@ -109,11 +116,12 @@ static void multiply(struct build *b, const struct alternating_moves *x,
     b->failed = true;
 }
 
+/* True for [] <> g. */
 static bool is_repeated(const struct core *f) {
   return core_is_always(f) && core_is_eventually(f->of[1]);
 }
 
-/* f U g: g, or f and the same later. */
+/* a U b: the moves of b, and those of a combined with a self-loop. */
 static void expand_until(struct build *b, const struct core *f, struct alternating_moves *out) {
   struct alternating_move self = later(b, f);
   const struct alternating_moves again = {.at = &self, .n = 1};
@@ -123,7 +131,8 @@ static void expand_until(struct build *b, const struct core *f, struct alternati
   add_all(b, out, &wait);
 }
 
-/* f R g: g, and f or the same later. [] <> g: g or not, and the same later. */
+/* a R b: the moves of b, combined with a move of a or with a self-loop. [] <> g: a self-loop,
+ * with or without a move of g. */
 static void expand_release(struct build *b, const struct core *f,
                            struct alternating_moves *out) {
   struct alternating_move self = later(b, f);
@@ -132,7 +141,7 @@ static void expand_release(struct build *b, const struct core *f,
   if (is_repeated(f)) {
     multiply(b, expand(b, f->of[1]->of[1]), &again, out);
     for (uint32_t i = 0; i < out->n; i++)
-      out->at[i].fulfilled = 1; /* a note for fulfil() */
+      out->at[i].fulfilled = 1; /* assign_fulfilled() replaces this by the mark */
     if (!add(b->a, out, self))
       b->failed = true;
     return;
@@ -154,7 +163,8 @@ static void expand_many(struct build *b, const struct core *f, struct alternatin
   }
 }
 
-/* Inside of other formulas a move fulfils no promise; so far only those of [] <> f do. */
+/* The moves of f for use in an enclosing formula, where they fulfil no promise. At this stage
+ * only the moves of [] <> g have `fulfilled` set. */
 static const struct alternating_moves *plain(struct build *b, const struct core *f,
                                              const struct alternating_moves *moves) {
   if (!is_repeated(f))
@@ -203,9 +213,9 @@ static const struct alternating_moves *expand(struct build *b, const struct core
   return plain(b, f, moves);
 }
 
-/* ---- the whole ---- */
+/* ---- the automaton ---- */
 
-/* Numbers all parts of f, the parts of a part first. */
+/* Numbers the subformulas of f in postorder. */
 static void collect(struct build *b, const struct core *f, const struct core **state) {
   if (b->index[f->id] != UINT32_MAX)
     return;
@@ -215,7 +225,7 @@ static void collect(struct build *b, const struct core *f, const struct core **s
   state[b->a->n++] = f;
 }
 
-/* The states that i leads to come before it, but for i itself. */
+/* One pass suffices, because all successors of state i other than itself have lower numbers. */
 static void find_reach(struct alternating *a) {
   for (uint32_t i = 0; i < a->n; i++) {
     a->reach[i] = new_set(a);
@@ -229,8 +239,8 @@ static void find_reach(struct alternating *a) {
   }
 }
 
-/* The mark of a state on its moves: those of an until that do not wait, those of [] <> f that
- * were noted as satisfying f. */
+/* Puts the mark of state i on the moves that fulfil its promise: for an until, those that leave
+ * the state; for [] <> f, those that satisfy f. */
 static void fulfil(struct alternating *a, uint32_t i) {
   for (uint32_t k = 0; k < a->moves[i].n; k++) {
     struct alternating_move *move = &a->moves[i].at[k];
@@ -242,7 +252,8 @@ static void fulfil(struct alternating *a, uint32_t i) {
   }
 }
 
-/* Only states that the initial ones reach promise anything. False: too many do. */
+/* Gives a mark to each reachable state that makes a promise. Returns false if there are too
+ * many. */
 static bool number_marks(struct alternating *a) {
   uint64_t *used = new_set(a);
   for (uint32_t i = 0; i < a->n; i++)

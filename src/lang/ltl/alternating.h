@@ -1,8 +1,11 @@
 /* alternating.h - the very weak alternating automaton of a formula.
  *
- * Its states are formulas; a conjunction of them is a set of states. A move of a state reads a
- * letter of a cube and leaves obligations, again a set of states. The only cycles are loops
- * from a state to itself.
+ * Its states are subformulas, and a set of states stands for their conjunction. A move of a
+ * state reads a letter of a cube and leads to a set of states, all of which must accept the
+ * rest of the word. The only cycles are self-loops.
+ *
+ * An until or a [] <> f makes a promise that must not be postponed forever. Each such state has
+ * an acceptance mark.
  */
 #ifndef CAIRN_LANG_LTL_ALTERNATING_H
 #define CAIRN_LANG_LTL_ALTERNATING_H
@@ -12,8 +15,8 @@
 
 struct alternating_move {
   struct label_cube cube;
-  uint64_t fulfilled;     /* marks of states of the set that meet their promise by it */
-  const uint64_t *target; /* bits of states */
+  uint64_t fulfilled;     /* marks of the promises that this move fulfils */
+  const uint64_t *target; /* a bit set of states */
 };
 
 struct alternating_moves {
@@ -25,25 +28,25 @@ struct alternating_moves {
 
 struct alternating {
   struct arena *arena;
-  uint32_t n;     /* states: all parts of the formula */
-  uint32_t words; /* of a set of states */
+  uint32_t n;     /* states: one for each subformula */
+  uint32_t words; /* the length of a bit set of states */
   const struct core **state;
   struct alternating_moves *moves;
-  uint32_t *mark; /* of a state that promises something: an until, or [] <> f */
+  uint32_t *mark; /* [state]: the mark of its promise, or ALTERNATING_UNMARKED */
   uint32_t n_marks;
   uint64_t *initial;
-  uint64_t **reach; /* of a state: those that its moves lead to, in any number of steps */
+  uint64_t **reach; /* [state]: the states reachable in one or more moves */
 };
 
-/* What the automaton of a formula may need at most; a formula that needs more is refused. */
+/* Limits on marks and on the moves of one state. A formula that exceeds them is rejected. */
 #define ALTERNATING_MARKS 64u
 #define ALTERNATING_MOVES 8192u
 
-/* NULL, with a reason in *why, if the automaton would be too large. */
+/* Returns NULL with a reason in *why if the automaton would be too large. */
 struct alternating *alternating_of(struct core_set *, const struct core *, const char **why);
 
-/* All moves of two sets of moves taken together, without those that others make needless.
- * False: too many. */
+/* Sets *out to the pairwise conjunctions of the moves in x and y, without subsumed ones.
+ * Returns false if there are too many. */
 bool alternating_product(const struct alternating *a, const struct alternating_moves *x,
                          const struct alternating_moves *y, struct alternating_moves *out);
 

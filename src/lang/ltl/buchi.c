@@ -1,4 +1,4 @@
-/* buchi.c - Büchi automata: making them, putting their edges in order. */
+/* buchi.c - constructs Büchi automata and normalises their edges. */
 #include "lang/ltl/buchi.h"
 
 #include <stdlib.h>
@@ -27,7 +27,7 @@ static bool same_ends(const struct buchi_edge *x, const struct buchi_edge *y) {
   return x->from == y->from && x->to == y->to;
 }
 
-/* Edges with the same ends and marks become one. */
+/* Merges sorted edges with the same ends and marks. Returns the new number of edges. */
 static uint32_t unite(struct arena *arena, struct buchi_edge *edge, uint32_t n) {
   uint32_t kept = 0;
   for (uint32_t i = 0; i < n; i++) {
@@ -40,7 +40,8 @@ static uint32_t unite(struct arena *arena, struct buchi_edge *edge, uint32_t n) 
   return kept;
 }
 
-/* Takes letters from edges that have the same ends as others with more marks. */
+/* Removes from each edge the letters of parallel edges with more marks, and drops empty edges.
+ * Returns the new number of edges. */
 static uint32_t prefer_marks(struct arena *arena, struct buchi_edge *edge, uint32_t n) {
   uint32_t kept = 0;
   for (uint32_t i = 0; i < n; i++)

@@ -1,9 +1,9 @@
-/* claim.c - automata of formulas as the claims that the search wing knows.
+/* claim.c - converts formulas and Büchi automata to claims for the search.
  *
- * What a search can do with an automaton is decided here, once, from its components: in a
- * terminal one it is enough to reach a state (Bloem, Ravi and Somenzi 1999), in a weak one a
- * cycle of an accepting component is one whatever it passes. So the marks are put anew where
- * the automaton is weak, and the search need not know why.
+ * The automaton's components decide how much work the search has (Bloem, Ravi and Somenzi
+ * 1999). For a terminal automaton, reaching an accepting state suffices. For a weak one, any
+ * cycle in an accepting component is accepting. This is encoded in the claim's error states and
+ * marks, so the search need not classify automata itself.
  */
 #include "lang/ltl/claim.h"
 
@@ -19,22 +19,23 @@ static const struct claim_cube *copy_cubes(struct arena *arena, struct label lab
   return cube;
 }
 
-/* Of a weak automaton there is one mark, on the edges inside of components that accept. */
+/* A weak automaton gets one mark, on the edges inside accepting components. */
 static uint64_t marks_of(const struct components *c, const struct buchi_edge *e, bool weak) {
   if (!weak)
     return e->marks;
   return components_inside(c, e) && c->accepting[c->of[e->from]];
 }
 
-/* Whether an edge leads nearer to acceptance: to a mark, or further down. */
+/* True if a is closer to acceptance than b: only a is marked, or else a leads to a lower
+ * component. */
 static bool is_nearer(const struct components *c, const struct buchi_edge *a,
                       const struct buchi_edge *b) {
   const bool marked = a->marks != 0, other = b->marks != 0;
   return marked != other ? marked : c->of[a->to] < c->of[b->to];
 }
 
-/* The edges of each state, those first that lead nearer to acceptance: a depth-first search
- * follows them first, and cycles are found earlier. */
+/* Sorts each state's edges so that those closer to acceptance come first. A depth-first search
+ * then finds accepting cycles earlier. */
 static const struct buchi_edge **in_order(const struct buchi *b, const struct components *c) {
   const struct buchi_edge **edge = ARENA_ARRAY(b->arena, b->n_edges, const struct buchi_edge *);
   for (uint32_t i = 0; i < b->n_edges; i++) {
@@ -46,7 +47,8 @@ static const struct buchi_edge **in_order(const struct buchi *b, const struct co
   return edge;
 }
 
-/* What follows from the automaton, whose atoms are those of the claim. Whether it is weak. */
+/* Fills in the claim's automaton from b, which uses the same atoms. Returns true if it is
+ * weak. */
 static bool fill(const struct buchi *b, struct claim *claim) {
   const struct components *c = components_of(b);
   const struct kind kind = kind_of(b);
@@ -74,7 +76,7 @@ static bool fill(const struct buchi *b, struct claim *claim) {
   return weak;
 }
 
-/* One that needs a mark only is no better. */
+/* Attaches b as the claim's generalised automaton, unless it is NULL or needs only one mark. */
 static void add_general(const struct buchi *b, struct claim *claim) {
   if (b == NULL || b->n_marks < 2)
     return;

@@ -1,4 +1,4 @@
-/* claim.h - automata of formulas as the claims that the search wing knows. */
+/* claim.h - converts formulas and Büchi automata to claims for the search (ts/claim.h). */
 #ifndef CAIRN_LANG_LTL_CLAIM_H
 #define CAIRN_LANG_LTL_CLAIM_H
 
@@ -6,16 +6,17 @@
 #include "lang/ltl/buchi.h"
 #include "lang/ltl/syntax.h"
 
-/* Of both: states from which every word is accepted are errors, and their cycles need not be
- * looked for. Marks of a weak automaton are put so that each cycle of a component that accepts
- * has them on all edges. All lives in the arena. */
+/* If the automaton is terminal, its accepting states become error states and no cycle search is
+ * needed. If it is weak, all edges inside accepting components get the one mark. The claim
+ * lives in the arena. */
 
-/* The claim of a formula: it accepts what violates it. `claim` comes with a name, what it is,
- * and its atoms. False, with a reason in *why, if the automaton would be too large. */
+/* Makes the claim that accepts the violations of a formula. The caller has set the claim's
+ * name, description and atoms. Returns false with a reason in *why if the automaton would be
+ * too large. */
 bool ltl_claim_make(struct arena *, const struct ltl_node *, struct claim *claim,
                     const char **why);
 
-/* The claim of an automaton from elsewhere, which is reduced first. */
+/* Makes the claim of an existing automaton, which is reduced first. */
 void ltl_claim_take(const struct buchi *, struct claim *claim);
 
 #endif

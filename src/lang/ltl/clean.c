@@ -1,5 +1,5 @@
-/* clean.c - what cannot matter in a Büchi automaton (Somenzi and Bloem 2000, section 4;
- * Babiak and others 2013, on marks). */
+/* clean.c - removes useless states and marks from a Büchi automaton (Somenzi and Bloem 2000,
+ * section 4; for marks, Babiak and others 2013). */
 #include "lang/ltl/clean.h"
 
 #include "lang/ltl/components.h"
@@ -17,7 +17,7 @@ static struct buchi *drop_useless(const struct buchi *b) {
     start[i] += start[i - 1];
   for (uint32_t s = 0; s < b->n_states; s++)
     by_component[start[c->of[s] + 1]++] = s;
-  for (uint32_t i = 0; i < b->n_states; i++) { /* components that are led to come first */
+  for (uint32_t i = 0; i < b->n_states; i++) { /* successor components come first */
     const uint32_t s = by_component[i];
     bool *here = &useful[c->of[s]];
     *here = *here || c->accepting[c->of[s]];
@@ -34,8 +34,8 @@ static struct buchi *drop_useless(const struct buchi *b) {
   return buchi_make(b, 1, 0, &none);
 }
 
-/* Marks as they matter: none outside of accepting components, all where no cycle is bad. Marks
- * of states are those of all their edges. */
+/* The normalised marks of an edge: none outside accepting components, and all where every cycle
+ * accepts. With state_marks, an edge that leaves a component keeps the marks of its source. */
 static uint64_t marks_of(const struct buchi *b, const struct components *c,
                          const struct buchi_edge *e) {
   const uint32_t component = c->of[e->from];
@@ -44,11 +44,12 @@ static uint64_t marks_of(const struct buchi *b, const struct components *c,
   return c->without_bad[component] ? buchi_all_marks(b) : e->marks;
 }
 
-/* Those of `wanted` that no other one implies on the edges of one component, or of all. */
+/* The marks that are needed in an accepting component, or in all of them if `component` is
+ * UINT32_MAX. A mark is not needed if it is on every edge, or if another one implies it. */
 static uint64_t needed(const struct buchi *b, const struct components *c, uint32_t component) {
   uint64_t left = buchi_all_marks(b);
   for (uint32_t m = 0; m < b->n_marks; m++) {
-    uint64_t implies_m = left & ~(UINT64_C(1) << m); /* on each edge that has them */
+    uint64_t implies_m = left & ~(UINT64_C(1) << m); /* marks that occur only together with m */
     bool everywhere = true;
     for (uint32_t i = 0; i < b->n_edges; i++) {
       const struct buchi_edge *e = &b->edge[i];
@@ -64,7 +65,7 @@ static uint64_t needed(const struct buchi *b, const struct components *c, uint32
   return left;
 }
 
-/* The bits of `marks` at the places of `kept`, close together. */
+/* Extracts the bits of `marks` that `kept` selects, and packs them into the lowest bits. */
 static uint64_t gather(uint64_t marks, uint64_t kept) {
   uint64_t out = 0;
   uint32_t n = 0;
@@ -74,7 +75,7 @@ static uint64_t gather(uint64_t marks, uint64_t kept) {
   return out;
 }
 
-/* Whether a run may go round without end and without being accepted. */
+/* True if some cycle is not accepting. */
 static bool has_bad_cycle(const struct components *c) {
   for (uint32_t i = 0; i < c->n; i++)
     if (c->cyclic[i] && !(c->accepting[i] && c->without_bad[i]))

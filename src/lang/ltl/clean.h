@@ -1,16 +1,16 @@
-/* clean.h - a Büchi automaton without what cannot matter. */
+/* clean.h - removes useless states and marks from a Büchi automaton. */
 #ifndef CAIRN_LANG_LTL_CLEAN_H
 #define CAIRN_LANG_LTL_CLEAN_H
 
 #include "lang/ltl/buchi.h"
 
-/* The same language, for every state that is left: states that no accepting run passes are
- * gone; marks are only on edges inside of accepting components; where every cycle of a
- * component accepts, all its edges have all marks; marks that others imply are gone. */
+/* Preserves the language of every remaining state. States on no accepting run are dropped, and
+ * so are marks that others imply. Marks remain only on edges inside accepting components. If
+ * every cycle of a component accepts, all its edges get all marks. */
 struct buchi *clean(const struct buchi *);
 
-/* The same, and the marks are numbered anew in each component, so that there are no more than
- * the neediest component has. Only for automata whose marks need no fixed meaning. */
+/* Like clean(), and also renumbers the marks within each component, so that the automaton has
+ * only as many as one component needs. Individual marks lose their meaning. */
 struct buchi *clean_marks(const struct buchi *);
 
 #endif

@@ -11,7 +11,8 @@ static uint32_t find(const struct buchi *b, uint64_t avoided, uint32_t *of) {
   return cut_graph(b->arena, &(struct cut_graph){b->n_states, b->first, to}, CUT_NONE, of);
 }
 
-/* A component has a bad cycle if one is left when the edges with some mark are taken out. */
+/* A component has a rejecting cycle if a cycle remains after the edges with some mark are
+ * removed. */
 static void find_bad(const struct buchi *b, struct components *c) {
   for (uint32_t m = 0; m < b->n_marks; m++) {
     const uint64_t mark = UINT64_C(1) << m;

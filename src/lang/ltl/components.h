@@ -1,4 +1,5 @@
-/* components.h - strongly connected components of a Büchi automaton, and which accept. */
+/* components.h - the strongly connected components of a Büchi automaton, and which of them
+ * accept. */
 #ifndef CAIRN_LANG_LTL_COMPONENTS_H
 #define CAIRN_LANG_LTL_COMPONENTS_H
 
@@ -6,13 +7,13 @@
 
 struct components {
   uint32_t n;
-  uint32_t *of;      /* of a state; a component leads only to itself and to lower numbers */
-  bool *cyclic;      /* has an edge inside */
-  bool *accepting;   /* has every mark inside */
-  bool *without_bad; /* every cycle inside has all marks */
+  uint32_t *of;      /* [state]: its component; edges never lead to a higher number */
+  bool *cyclic;      /* [component]: has an internal edge */
+  bool *accepting;   /* [component]: is cyclic, and each mark is on an internal edge */
+  bool *without_bad; /* [component]: every cycle passes all marks */
 };
 
-/* In the automaton's arena. States that the initial one does not reach count as well. */
+/* The result is in the automaton's arena. Unreachable states are included. */
 struct components *components_of(const struct buchi *);
 
 static inline bool components_inside(const struct components *c, const struct buchi_edge *e) {

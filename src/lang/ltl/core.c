@@ -1,4 +1,5 @@
-/* core.c - formulas in negative normal form: one table, by operator and operands. */
+/* core.c - formulas in negation normal form, interned in one hash table by operator and
+ * operands. */
 #include "lang/ltl/core.h"
 
 #include "base/bits.h"
@@ -13,9 +14,9 @@ struct list {
 
 struct core_set {
   struct arena *arena;
-  const struct core **slot; /* open addressing; a power of two */
+  const struct core **slot; /* open addressing; the capacity is a power of two */
   uint32_t capacity, n;
-  struct list negation; /* by id, as far as known */
+  struct list negation; /* cache, indexed by id; NULL: not computed */
 };
 
 struct core_set *core_open(struct arena *arena) {
@@ -67,7 +68,8 @@ static void grow(struct core_set *set) {
       set->slot[place_of(set, old[i])] = old[i];
 }
 
-/* Traits of and, or, next are those that all operands have; until and release add to them. */
+/* And, or and next inherit the traits common to all operands; until and release may gain
+ * more. */
 static uint32_t traits_of(const struct core *f) {
   uint32_t traits = UINT32_MAX;
   for (uint32_t i = 0; i < f->n; i++)
@@ -131,7 +133,8 @@ const struct core *core_next(struct core_set *set, const struct core *a) {
 
 const struct core *core_pair(struct core_set *set, enum core_op op, const struct core *a,
                              const struct core *b) {
-  const enum core_op weak = op == CORE_UNTIL ? CORE_FALSE : CORE_TRUE; /* as a: b alone */
+  /* false U b and true R b are b */
+  const enum core_op weak = op == CORE_UNTIL ? CORE_FALSE : CORE_TRUE;
   if (b->op == CORE_TRUE || b->op == CORE_FALSE || a->op == weak)
     return b;
   return intern(set, &(struct core){.op = op, .n = 2, .of = (const struct core *[]){a, b}});
@@ -143,7 +146,8 @@ static int by_id(const void *a, const void *b) {
   return (x > y) - (x < y);
 }
 
-/* False: an operand decides alone. */
+/* Appends f, or its operands if it is itself an `op`. Returns false if f is the constant that
+ * decides the result. */
 static bool flatten(struct core_set *set, enum core_op op, const struct core *f,
                     struct list *list) {
   const enum core_op zero = op == CORE_AND ? CORE_FALSE : CORE_TRUE;
@@ -177,19 +181,20 @@ const struct core *core_many(struct core_set *set, enum core_op op, uint32_t n,
   return intern(set, &(struct core){.op = op, .n = kept, .of = list.at});
 }
 
-/* ---- from formulas as they were written ---- */
+/* ---- conversion from syntax trees ---- */
 
 static const struct core *pair_of(struct core_set *set, enum core_op op, const struct core *a,
                                   const struct core *b) {
   return core_many(set, op, 2, (const struct core *[]){a, b});
 }
 
-/* A formula and its negation, made together, so that each node is visited once though an
- * equivalence needs both of its sides in both ways. */
+/* A formula and its negation. Both are built together, so that each node is visited once
+ * although an equivalence needs both polarities of its operands. */
 struct both {
   const struct core *is[2]; /* plain, negated */
 };
 
+/* `n` is the polarity: 1 for the negation. */
 static const struct core *convert_boolean(struct core_set *set, enum ltl_op op, int n,
                                           struct both a, struct both b) {
   switch (op) {
@@ -207,6 +212,7 @@ static const struct core *convert_boolean(struct core_set *set, enum ltl_op op, 
   }
 }
 
+/* `n` is the polarity, which a and b have already. */
 static const struct core *convert_temporal(struct core_set *set, enum ltl_op op, int n,
                                            const struct core *a, const struct core *b) {
   const enum core_op until = n ? CORE_RELEASE : CORE_UNTIL;

@@ -1,9 +1,9 @@
-/* core.h - formulas in negative normal form, each different one kept once.
+/* core.h - hash-consed formulas in negation normal form.
  *
- * What is left of the operators: constants, literals, and, or, next, until, release; true U f
- * is "eventually", false R f is "always". Operands of and and or are sorted, none twice, none
- * of the same operator. Equal formulas are the same pointer, and `id` numbers them, so that
- * passes keep what they know of a formula in arrays.
+ * The operators are constants, literals, and, or, next, until and release; true U f is
+ * "eventually" and false R f is "always". The operands of and and or are flattened, sorted and
+ * free of duplicates. Equal formulas have the same address, and `id` numbers them, so passes
+ * can keep data per formula in arrays.
  */
 #ifndef CAIRN_LANG_LTL_CORE_H
 #define CAIRN_LANG_LTL_CORE_H
@@ -16,20 +16,20 @@ enum core_op {
   CORE_LITERAL, /* an atom, or its negation */
   CORE_AND,     /* n operands */
   CORE_OR,      /* n operands */
-  CORE_NEXT,    /* one */
-  CORE_UNTIL,   /* two */
-  CORE_RELEASE  /* two: the second holds up to and including where the first does */
+  CORE_NEXT,    /* one operand */
+  CORE_UNTIL,   /* two operands */
+  CORE_RELEASE  /* two operands: the second holds until and including when the first does */
 };
 
-/* What is known of a formula by its form (Etessami and Holzmann 2000, section 3; Babiak and
- * others 2012, section 3.1). */
+/* Syntactic classes of formulas (Etessami and Holzmann 2000, section 3; Babiak and others 2012,
+ * section 3.1). */
 enum core_trait {
-  CORE_EVENTUAL = 1,      /* whoever satisfies it later satisfies it now */
-  CORE_UNIVERSAL = 2,     /* whoever satisfies it now satisfies it at all times */
-  CORE_PROPOSITIONAL = 4, /* one letter decides */
+  CORE_EVENTUAL = 1,      /* if it holds later, it holds now */
+  CORE_UNIVERSAL = 2,     /* if it holds now, it holds forever */
+  CORE_PROPOSITIONAL = 4, /* depends only on the current letter */
   CORE_NEXT_FREE = 8
 };
-#define CORE_ALTERNATING (CORE_EVENTUAL | CORE_UNIVERSAL) /* the same at all times */
+#define CORE_ALTERNATING (CORE_EVENTUAL | CORE_UNIVERSAL) /* true everywhere or nowhere */
 
 struct core {
   enum core_op op;
@@ -37,20 +37,20 @@ struct core {
   uint32_t traits;
   uint32_t atom; /* of a literal */
   bool negated;
-  uint32_t size; /* nodes as a tree, at most UINT32_MAX */
+  uint32_t size; /* nodes if written as a tree; saturates at UINT32_MAX */
   uint32_t n;
-  const struct core *const *of; /* operands */
+  const struct core *const *of;
 };
 
 struct core_set;
 
-/* Formulas live in the arena. */
+/* Makes an empty set. The set and its formulas live in the arena. */
 struct core_set *core_open(struct arena *);
 struct arena *core_arena(const struct core_set *);
-uint32_t core_count(const struct core_set *); /* ids are below it */
+uint32_t core_count(const struct core_set *); /* all ids are below this */
 
-/* The formula of this operator and operands. Constants among the operands are resolved and
- * operands of and and or put in order; nothing more is simplified. */
+/* Constructors; core_pair() makes until or release, and core_many() makes and or or. They fold
+ * constant operands and normalise the operand list, but do not simplify further. */
 const struct core *core_constant(struct core_set *, bool value);
 const struct core *core_next(struct core_set *, const struct core *);
 const struct core *core_pair(struct core_set *, enum core_op, const struct core *a,
@@ -60,7 +60,7 @@ const struct core *core_many(struct core_set *, enum core_op, uint32_t n,
 
 const struct core *core_negation(struct core_set *, const struct core *);
 
-/* The formula as it was written, or its negation, in normal form. */
+/* Converts a syntax tree, or its negation, to negation normal form. */
 const struct core *core_of(struct core_set *, const struct ltl_node *, bool negated);
 
 static inline bool core_is_eventually(const struct core *f) {

@@ -1,11 +1,11 @@
-/* degeneralise.c - one mark instead of several (Gastin and Oddoux 2001, section 5; Babiak,
- * Badie, Duret-Lutz, Křetínský, Strejček 2013, section 5).
+/* degeneralise.c - converts several acceptance marks to one (Gastin and Oddoux 2001, section 5;
+ * Babiak, Badie, Duret-Lutz, Křetínský, Strejček 2013, section 5).
  *
- * A copy of the automaton for each level says which mark is waited for; an edge rises as many
- * levels as it has marks in order. Levels matter only inside of accepting components: a run
- * that enters one may start at any level, so all copies of a state accept the same. Entering
- * at a level that is there already saves states: in the end, edges that come from outside are
- * turned to the copy that is lowest, which makes other copies needless.
+ * Each state is copied once per level, and the level says which mark is awaited next. An edge
+ * advances one level for each consecutive awaited mark that it has. Levels matter only inside
+ * accepting components: a run may enter one at any level, so all copies of a state have the
+ * same language. A final pass therefore redirects edges to the copy in the lowest component,
+ * which makes other copies unreachable.
  */
 #include "lang/ltl/degeneralise.h"
 
@@ -18,9 +18,9 @@ struct build {
   const struct components *c;
   const uint8_t *order;
   bool on_states;
-  uint32_t levels;         /* with states: the highest says "just complete" */
-  uint32_t *copy;          /* of (state, level), + 1 */
-  struct buchi_edges todo; /* from: state, to: level */
+  uint32_t levels;         /* with on_states, the highest level is the accepting one */
+  uint32_t *copy;          /* [state][level]: the new state plus 1, or 0 */
+  struct buchi_edges todo; /* [new state]: `from` is the old state, `to` the level */
 };
 
 static uint32_t copy_of(struct build *d, uint32_t state, uint32_t level) {
@@ -32,18 +32,20 @@ static uint32_t copy_of(struct build *d, uint32_t state, uint32_t level) {
   return *copy - 1;
 }
 
-/* Where a run enters a component. Where all cycles are good it is complete at all times. */
+/* The level at which a run enters a component. With on_states it is the accepting level if all
+ * cycles there accept. */
 static uint32_t entry_level(const struct build *d, uint32_t state) {
   const uint32_t component = d->c->of[state];
   const bool complete = d->c->accepting[component] && d->c->without_bad[component];
   return d->on_states && complete ? d->b->n_marks : 0;
 }
 
-/* The level after this edge, and whether it completes a round. */
+/* Returns the level after edge e, and sets *complete if the edge completes a round of all
+ * marks. */
 static uint32_t next_level(const struct build *d, const struct buchi_edge *e, uint32_t level,
                            bool *complete) {
   const uint32_t n = d->b->n_marks;
-  if (level == n) /* of states */
+  if (level == n) /* only with on_states */
     level = 0;
   while (level < n && (e->marks >> d->order[level] & 1) != 0)
     level++;
@@ -70,7 +72,8 @@ static void add_edge(struct build *d, struct buchi_edges *edges, uint32_t from, 
   *ARENA_PUSH(d->b->arena, edges) = out;
 }
 
-/* Turns edges to the copy of the same state that is lowest. */
+/* Redirects each edge, and the initial state, to the copy of the same state in the lowest
+ * component. */
 static struct buchi *enter_lowest(const struct build *d, const struct buchi *b) {
   const struct components *c = components_of(b);
   uint32_t *lowest = ARENA_ARRAY(b->arena, d->b->n_states, uint32_t);

@@ -1,4 +1,4 @@
-/* format.c - automata as text for people, as a picture, and as a never claim. */
+/* format.c - prints automata as plain text, for Graphviz, and as never claims. */
 #include "lang/ltl/format.h"
 
 #include <ctype.h>
@@ -40,8 +40,8 @@ static void print_cube(FILE *out, const struct format_automaton *a, struct label
     fputs("true", out);
 }
 
-/* A label in the language's notation: "p && !q || r", "true". If names may be `macros`, they
- * get parentheses. */
+/* Prints a label as an expression, such as "p && !q || r" or "true". If names may be `macros`,
+ * they are parenthesised. */
 static void print_label(FILE *out, const struct format_automaton *a, struct label l,
                         bool macros) {
   for (uint32_t i = 0; i < l.n; i++) {
@@ -101,7 +101,7 @@ void format_text(FILE *out, const struct format_automaton *a) {
 
 /* ---- Graphviz ---- */
 
-/* What is printed into a quoted string of DOT, by way of a stream of its own. */
+/* Prints a label with the escapes needed inside a quoted DOT string. */
 static void print_quoted(FILE *out, const struct format_automaton *a, struct label l) {
   char *text = NULL;
   size_t length = 0;
@@ -143,8 +143,8 @@ static bool is_accepting(const struct buchi *b, uint32_t s) {
   return b->first[s] < b->first[s + 1] && (b->n_marks == 0 || state_marks(b, s) != 0);
 }
 
-/* An accepting state that reads anything and stays: the claim may end there, and Spin then
- * reports what it has found without looking for a cycle. */
+/* True for an accepting state whose only edge is a self-loop on every letter. The claim can end
+ * there, and Spin then reports the error without a cycle search. */
 static bool accepts_all(const struct buchi *b, uint32_t s) {
   if (!is_accepting(b, s) || b->first[s] + 1 != b->first[s + 1])
     return false;
@@ -190,7 +190,7 @@ static void print_never_state(FILE *out, const struct format_automaton *a, uint3
   fputs("  od;\n", out);
 }
 
-/* The initial state comes first, and what may end the claim last. */
+/* The initial state comes first, and the state that ends the claim comes last. */
 void format_never(FILE *out, const struct format_automaton *a) {
   const struct buchi *b = a->buchi;
   fputs("never { /* ", out);

@@ -1,4 +1,4 @@
-/* format.h - automata as text: for people, for Graphviz, for Spin, for other tools. */
+/* format.h - prints automata as plain text, for Graphviz, as never claims, or in HOA format. */
 #ifndef CAIRN_LANG_LTL_FORMAT_H
 #define CAIRN_LANG_LTL_FORMAT_H
 
@@ -9,20 +9,20 @@
 
 struct format_automaton {
   const struct buchi *buchi;
-  const char *formula; /* what it is the automaton of */
+  const char *formula; /* the text of its formula */
   uint32_t n_atoms;
-  const char *const *atom; /* their text */
+  const char *const *atom; /* the text of each atom */
   struct kind kind;
-  bool stutter_invariant; /* is known to be */
-  bool asserts; /* a never claim fails an assertion where it could end, as Spin's do */
+  bool stutter_invariant; /* false if unknown */
+  bool asserts;           /* a never claim fails an assertion instead of ending, as Spin's do */
 };
 
-/* Each writes the whole; errors of the stream are the caller's to look for. */
+/* Each function prints the whole automaton. The caller checks the stream for errors. */
 void format_text(FILE *, const struct format_automaton *);
 void format_dot(FILE *, const struct format_automaton *);
 /* The Hanoi omega-automata format, version 1. */
 void format_hoa(FILE *, const struct format_automaton *);
-/* A never claim of Promela. The automaton has state_marks and at most one mark. */
+/* A Promela never claim. The automaton must have state_marks and at most one mark. */
 void format_never(FILE *, const struct format_automaton *);
 
 #endif

@@ -1,5 +1,4 @@
-/* format_hoa.c - writing the Hanoi omega-automata format (Babiak and others 2015), version 1.
- */
+/* format_hoa.c - writes the Hanoi omega-automata format, version 1 (Babiak and others 2015). */
 #include "lang/ltl/format.h"
 
 static void print_string(FILE *out, const char *text) {

@@ -1,18 +1,19 @@
-/* generalised.c - the transition-based generalised Büchi automaton (Gastin and Oddoux 2001,
- * section 4).
+/* generalised.c - builds the transition-based generalised Büchi automaton (Gastin and Oddoux
+ * 2001, section 4).
  *
- * A state is a set of states of the alternating automaton, all of which must accept the rest
- * of the word. Its edges are what moves of all of them can do together. An edge has the mark of
- * a promise f if f is not among what it leaves, or if f is kept by this step and only there
- * again because another state asks for it anew.
+ * A state is a set of states of the alternating automaton, all of which must accept the rest of
+ * the word. Its edges are the product of their moves. An edge has the mark of a promise f if f
+ * is not in its target, or if the edge fulfils f and f is in the target only because another
+ * member requires it again.
  *
- * Suspension (Babiak and others 2012, section 4.2): a state of the set whose truth is the same
- * at all times, as [] <> p, can wait as long as the set has a member that is bound to end. A
- * member that is no release ends in every accepting run; it comes back only if a release leads
- * to it. So if no release of the set reaches it, the wait is finite: of members that came again
- * and again meanwhile, infinitely many would descend from one and the same release, which stays
- * in the set. Releases [] <> f do not count here, for they too wait; and as they choose when
- * to ask for f, they can leave the others time.
+ * Suspension (Babiak and others 2012, section 4.2): an alternating member, such as [] <> p, has
+ * the same truth value at every position, so it can idle while the set has a member that is
+ * bound to disappear. In an accepting run, every member other than a release disappears, and it
+ * returns only if a release leads to it. So if no release in the set reaches it, the delay is
+ * finite: otherwise infinitely many of the members that appear meanwhile would descend from one
+ * release, which stays in the set. Releases of the form [] <> f do not count here. They are
+ * suspended too, and since they choose when to require f, they can leave the others enough
+ * time.
  */
 #include "lang/ltl/generalised.h"
 
@@ -24,17 +25,18 @@ struct build {
   const struct alternating *a;
   struct arena *arena;
   bool suspend;
-  const uint64_t **set; /* of a state */
+  const uint64_t **set; /* [state]: its set of alternating states */
   uint32_t n;
   uint32_t *slot; /* open addressing, state + 1 */
   uint64_t *reached;
   struct buchi_edges edges;
 };
 
-/* N formulas [] <> f keep their promises independently, with all subsets of them on edges. */
+/* Up to this many members [] <> f may fulfil their promises on the same edge, which takes an
+ * edge for each subset of them. */
 #define GENERALISED_TOGETHER 6u
 
-/* Twice the states: always half empty. */
+/* The table is always at least half empty. */
 #define SLOTS (2u * GENERALISED_STATES)
 
 static uint64_t hash_of(const struct alternating *a, const uint64_t *set) {
@@ -46,7 +48,8 @@ static uint64_t hash_of(const struct alternating *a, const uint64_t *set) {
   return h;
 }
 
-/* The number of a set, new or not; GENERALISED_STATES: one too many. */
+/* Returns the state for a set, adding it if it is new, or GENERALISED_STATES if there are too
+ * many. */
 static uint32_t state_of(struct build *b, const uint64_t *set) {
   const size_t bytes = b->a->words * sizeof *set;
   uint32_t at = (uint32_t)hash_of(b->a, set) % SLOTS;
@@ -62,7 +65,7 @@ static uint32_t state_of(struct build *b, const uint64_t *set) {
 
 /* ---- moves of a set ---- */
 
-/* [] <> f */
+/* True if state q is a [] <> f. */
 static bool is_repeated(const struct alternating *a, uint32_t q) {
   return a->mark[q] != ALTERNATING_UNMARKED && a->state[q]->op == CORE_RELEASE;
 }
@@ -71,7 +74,8 @@ static bool is_alternating(const struct core *f) {
   return (f->traits & CORE_ALTERNATING) == CORE_ALTERNATING;
 }
 
-/* Whether a member that is bound to end is there, so that others may wait. */
+/* True if the set has a member that is bound to disappear, so that alternating ones may be
+ * suspended. */
 static bool may_suspend(struct build *b, const uint64_t *set) {
   const struct alternating *a = b->a;
   if (!b->suspend)
@@ -88,6 +92,7 @@ static bool may_suspend(struct build *b, const uint64_t *set) {
   return false;
 }
 
+/* The only move of a suspended state: a self-loop on every letter. */
 static struct alternating_moves waiting(struct build *b, uint32_t q) {
   struct alternating_moves moves = {0};
   uint64_t *set = ARENA_ARRAY(b->arena, b->a->words, uint64_t);
@@ -103,7 +108,8 @@ static uint32_t count_repeated(const struct alternating *a, const uint64_t *set)
   return n;
 }
 
-/* All together; of those that wait, or keep their promises later, only that they stay. */
+/* Sets *out to the product of the members' moves. With `suspended`, alternating members only
+ * idle; with `postponed`, members [] <> f do. Returns false if there are too many moves. */
 static bool join_members(struct build *b, const uint64_t *set, bool suspended, bool later,
                          struct alternating_moves *out) {
   const struct alternating *a = b->a;
@@ -124,8 +130,8 @@ static bool join_members(struct build *b, const uint64_t *set, bool suspended, b
   return true;
 }
 
-/* Many members [] <> f would have as many moves as they have subsets. As each may wait as long
- * as it likes, it is enough that one at a time keeps its promise. */
+/* Many members [] <> f would need a move for each subset of them. Each may idle for any finite
+ * time, so it suffices that one at a time fulfils its promise. */
 static bool one_at_a_time(struct build *b, const uint64_t *set, struct alternating_moves *out) {
   struct alternating_moves all;
   if (!join_members(b, set, false, true, &all))
@@ -173,7 +179,8 @@ static uint64_t marks_of(const struct alternating *a, const struct alternating_m
   return marks;
 }
 
-/* Edges that read less, leave more and have no mark more than another are needless. */
+/* Drops each move that another subsumes, by reading all its letters, having all its marks and
+ * leaving no more obligations. Of equal moves, one is kept. */
 static void drop_needless(const struct alternating *a, struct alternating_moves *moves) {
   uint32_t kept = 0;
   for (uint32_t i = 0; i < moves->n; i++) {
@@ -200,7 +207,7 @@ static bool expand(struct build *b, uint32_t state) {
   if (!moves_of(b, b->set[state], &moves))
     return false;
   for (uint32_t i = 0; i < moves.n; i++)
-    moves.at[i].fulfilled = marks_of(b->a, &moves.at[i]); /* from now on: marks */
+    moves.at[i].fulfilled = marks_of(b->a, &moves.at[i]); /* now the edge's marks */
   drop_needless(b->a, &moves);
   for (uint32_t i = 0; i < moves.n; i++) {
     const uint32_t to = state_of(b, moves.at[i].target);

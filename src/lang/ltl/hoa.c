@@ -1,4 +1,4 @@
-/* hoa.c - reading the Hanoi omega-automata format (Babiak and others 2015).
+/* hoa.c - reads the Hanoi omega-automata format (Babiak and others 2015).
  *
  *   automaton  HOA: v1 header --BODY-- {state {edge}} --END--
  *   state      State: [label] NUMBER [STRING] [marks]
@@ -6,8 +6,8 @@
  *   label      "[" expression "]"
  *   marks      "{" {NUMBER} "}"
  *
- * Sets of acceptance become marks in the order in which the condition names them, and what is
- * not of Büchi's kind becomes so (remove_fin.h).
+ * Acceptance sets become marks in the order in which the condition names them. The condition is
+ * then converted to generalised Büchi acceptance (remove_fin.h).
  */
 #include "lang/ltl/hoa.h"
 
@@ -19,7 +19,7 @@
 #include <ctype.h>
 #include <string.h>
 
-/* Implicit labels: a state then has an edge for each letter. */
+/* The most atoms with implicit labels, where a state has an edge for every letter. */
 #define IMPLICIT_ATOMS 16u
 
 struct reader {
@@ -34,12 +34,12 @@ struct reader {
     uint32_t n, capacity;
   } start;
   struct {
-    bool *at; /* of a state: its edges are there */
+    bool *at; /* [state]: its State: section has been read */
     uint32_t n, capacity;
   } defined;
-  uint32_t n_states;        /* as announced; UINT32_MAX: not */
-  uint32_t highest;         /* number of a state, + 1 */
-  struct hoa_token stutter; /* where the file says so */
+  uint32_t n_states;        /* from States:, or UINT32_MAX */
+  uint32_t highest;         /* the highest state number seen, plus 1 */
+  struct hoa_token stutter; /* where the file declares stutter invariance */
   bool has_acceptance, has_atoms;
 };
 
@@ -131,7 +131,7 @@ static bool read_acceptance(struct reader *r) {
   return hoa_acceptance_read(&acceptance);
 }
 
-/* What is only informative. */
+/* Skips the values of a header item that does not affect the meaning. */
 static void skip_values(struct reader *r) {
   while (r->text.token.kind == HOA_T_NAME || r->text.token.kind == HOA_T_NUMBER ||
          r->text.token.kind == HOA_T_STRING)
@@ -145,7 +145,7 @@ static bool read_name(struct reader *r) {
   return true;
 }
 
-/* All but one are what the automaton shows by itself, or nothing that is made use of. */
+/* Only stutter-invariant is kept. The other properties are recomputed or not used. */
 static bool read_properties(struct reader *r) {
   while (r->text.token.kind == HOA_T_NAME) {
     const bool stutter = hoa_text_spells(&r->text, "stutter-invariant");
@@ -199,7 +199,7 @@ static bool read_header(struct reader *r) {
 
 /* ---- the body ---- */
 
-/* {0 2}: adds these sets. */
+/* Reads an optional list such as {0 2} and adds the marks of these sets to *in. */
 static bool read_sets(struct reader *r, uint64_t *in) {
   if (!hoa_text_take_sign(&r->text, '{'))
     return true;
@@ -319,7 +319,8 @@ static bool read_body(struct reader *r) {
 
 /* ---- the automaton ---- */
 
-/* Several initial states: one more, which has the edges of all. */
+/* Returns the initial state. Unless there is exactly one, adds a state with the edges of all of
+ * them. */
 static uint32_t initial_state(struct reader *r, uint32_t *n_states) {
   if (r->start.n == 1)
     return r->start.at[0];
@@ -337,7 +338,7 @@ static uint32_t initial_state(struct reader *r, uint32_t *n_states) {
   return initial;
 }
 
-/* What the file says is believed where it cannot be found out. */
+/* Rejects a false declaration of stutter invariance. One that cannot be decided is trusted. */
 static bool check_stutter(struct reader *r) {
   struct hoa *hoa = r->hoa;
   const enum stutter is = stutter_of(hoa->buchi);

@@ -1,9 +1,8 @@
-/* hoa.h - reading the Hanoi omega-automata format, version 1.
+/* hoa.h - reads the Hanoi omega-automata format, version 1.
  *
- * Taken: every condition of acceptance, on states or on edges; labels on states, on edges, or
- * implicit; aliases; several initial states; no initial state. Refused, with the place:
- * alternation, and conditions of too many alternatives (acceptance.h). Of its properties only
- * stutter-invariant is made use of.
+ * Supported are all acceptance conditions, on states or edges; state, edge and implicit labels;
+ * aliases; and any number of initial states. Alternation and conditions with too many
+ * alternatives (acceptance.h) are errors. The only property that is used is stutter-invariant.
  */
 #ifndef CAIRN_LANG_LTL_HOA_H
 #define CAIRN_LANG_LTL_HOA_H
@@ -13,17 +12,17 @@
 
 struct hoa {
   struct buchi *buchi;
-  const char *name;       /* as the file has it; "" if it has none */
-  bool stutter_invariant; /* found out, or else as the file says */
+  const char *name;       /* from the header; "" if there is none */
+  bool stutter_invariant; /* as computed, or as declared if it cannot be decided */
   uint32_t n_atoms;
   const char *atom[LTL_ATOMS];
   struct span place[LTL_ATOMS];
-  struct hoa *next; /* in the stream, or NULL */
+  struct hoa *next; /* the next automaton in the file, or NULL */
 };
 
 #define HOA_STATES 1000000u
 
-/* All automata of the text, as a list. NULL after one error. */
+/* Returns the list of all automata in the text, or NULL after reporting one error. */
 struct hoa *hoa_read(struct arena *, struct diag *, const struct source *);
 
 #endif

@@ -1,4 +1,4 @@
-/* hoa_acceptance.c - conditions of acceptance: Inf and Fin of sets, in any combination.
+/* hoa_acceptance.c - parses acceptance conditions: any combination of Inf and Fin of sets.
  *
  *   acceptance  NUMBER or
  *   or          and {"|" and}
@@ -20,7 +20,8 @@ static bool too_many(struct hoa_acceptance_reader *r) {
                             ACCEPTANCE_ALTERNATIVES));
 }
 
-/* The mark of a set or of its complement; 64: there are too many. */
+/* Returns the mark of a set or of its complement, adding it if it is new, or 64 if there are
+ * too many. */
 static uint32_t mark_of(struct hoa_acceptance *a, uint32_t set, bool inverted) {
   for (uint32_t m = 0; m < a->n_marks; m++)
     if (a->set[m] == set && (a->inverted >> m & 1) == (uint64_t)inverted)
@@ -32,7 +33,7 @@ static uint32_t mark_of(struct hoa_acceptance *a, uint32_t set, bool inverted) {
   return a->n_marks++;
 }
 
-/* After Inf or Fin. */
+/* Reads the parenthesised set after Inf or Fin. */
 static bool read_set(struct hoa_acceptance_reader *r, bool is_inf, struct acceptance *out) {
   static const char *const wrong =
       "the number of a set is expected here, in parentheses, as Inf(0), and below the number "

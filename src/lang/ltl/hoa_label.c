@@ -10,7 +10,7 @@
 
 #define LABEL_DEPTH 500u
 
-/* Before it is tidy, a conjunction may have this many cubes. */
+/* The most cubes that a conjunction may have before it is minimised. */
 #define LABEL_PRODUCT 1024u
 
 static bool read_or(struct hoa_label_reader *r, struct hoa_label *out);
@@ -19,7 +19,7 @@ static bool is_small(struct hoa_label l) {
   return l.is.n <= LABEL_CUBES && l.not_.n <= LABEL_CUBES;
 }
 
-/* a & b; a | b is the same of negations. */
+/* Computes a & b. The caller gets a | b by De Morgan's law. */
 static bool join(struct hoa_label_reader *r, struct hoa_label a, struct hoa_label b,
                  struct hoa_label *out) {
   if (a.is.n * b.is.n > LABEL_PRODUCT)

@@ -5,7 +5,7 @@
 #include "lang/ltl/hoa_token.h"
 #include "lang/ltl/label.h"
 
-/* An expression in both polarities; made so that negation costs nothing. */
+/* An expression and its negation, so that negating is just a swap. */
 struct hoa_label {
   struct label is, not_;
 };
@@ -22,13 +22,13 @@ struct hoa_aliases {
 
 struct hoa_label_reader {
   struct arena *arena;
-  struct hoa_text *text; /* read on */
+  struct hoa_text *text; /* advanced by reading */
   const struct hoa_aliases *aliases;
   uint32_t n_atoms;
   uint32_t depth;
 };
 
-/* Reads an expression. False after one message. */
+/* Reads an expression. Returns false after reporting one error. */
 bool hoa_label_read(struct hoa_label_reader *, struct hoa_label *);
 
 #endif

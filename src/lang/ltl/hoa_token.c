@@ -4,7 +4,8 @@
 #include <ctype.h>
 #include <string.h>
 
-/* After a comment, which may hold others; the whole text if it is not closed. */
+/* Returns the offset after a comment, or the end of the text if it is not closed. Comments
+ * nest. */
 static uint32_t skip_comment(const struct source *s, uint32_t from) {
   uint32_t depth = 0;
   for (uint32_t i = from; i + 1 < s->length; i++) {

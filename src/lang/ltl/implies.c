@@ -1,14 +1,14 @@
 /* implies.c - syntactic implication (Somenzi and Bloem 2000, section 3; Babiak and others 2012,
  * section 3.1).
  *
- * The rules take both formulas apart; each pair is looked at once. On formulas so large that
- * the pairs would be too many, the answer is "not seen".
+ * The rules recurse on both formulas, and the answer for each pair of subformulas is cached.
+ * Once the cache is full, new pairs are answered "not proved".
  */
 #include "lang/ltl/implies.h"
 
 #include "base/bits.h"
 
-/* More pairs are not kept, and what is not kept is not asked. */
+/* The capacity of the cache, which also bounds the work. */
 #define IMPLIES_PAIRS 200000u
 
 struct pair {
@@ -89,7 +89,7 @@ static bool by_operands(struct implies *i, const struct core *a, const struct co
   return true;
 }
 
-/* By the form of the left side. */
+/* The rules that decompose a. */
 static bool from_left(struct implies *i, const struct core *a, const struct core *b) {
   switch (a->op) {
   case CORE_AND:
@@ -105,7 +105,7 @@ static bool from_left(struct implies *i, const struct core *a, const struct core
   }
 }
 
-/* By the form of the right side. */
+/* The rules that decompose b. */
 static bool from_right(struct implies *i, const struct core *a, const struct core *b) {
   switch (b->op) {
   case CORE_OR:

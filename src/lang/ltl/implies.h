@@ -1,4 +1,4 @@
-/* implies.h - whether one formula implies another, as far as their forms show it. */
+/* implies.h - a sound but incomplete syntactic test of implication between formulas. */
 #ifndef CAIRN_LANG_LTL_IMPLIES_H
 #define CAIRN_LANG_LTL_IMPLIES_H
 
@@ -8,7 +8,7 @@ struct implies;
 
 struct implies *implies_open(struct arena *);
 
-/* True: every word that satisfies a satisfies b. False: not seen. */
+/* If true, every word that satisfies a satisfies b. False means that this was not proved. */
 bool implies(struct implies *, const struct core *a, const struct core *b);
 
 #endif

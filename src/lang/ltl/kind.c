@@ -12,7 +12,8 @@ static bool reads_all(const struct buchi *b, uint32_t s) {
   return label_is_true(all);
 }
 
-/* Whether accepting components are closed, accept on every cycle, and read every letter. */
+/* True if every accepting component has no exit, accepts on every cycle and reads every
+ * letter. */
 static bool is_terminal(const struct buchi *b, const struct components *c) {
   for (uint32_t s = 0; s < b->n_states; s++) {
     if (!c->accepting[c->of[s]])

@@ -1,22 +1,23 @@
-/* kind.h - what kind of Büchi automaton one is: what a search may make use of. */
+/* kind.h - classifies a Büchi automaton by properties that a search can exploit. */
 #ifndef CAIRN_LANG_LTL_KIND_H
 #define CAIRN_LANG_LTL_KIND_H
 
 #include "lang/ltl/buchi.h"
 
-/* Of the automaton as it is; the language may allow more. */
+/* Properties of this automaton. Another one for the same language may have more. */
 struct kind {
-  bool safety;        /* every run that does not end is accepted */
+  bool safety;        /* every infinite run is accepted */
   bool terminal;      /* once an accepting component is reached, every word is accepted */
-  bool weak;          /* of each component, all cycles accept or none does */
+  bool weak;          /* in each component, all cycles accept or none does */
   bool deterministic; /* no letter leaves a choice */
-  bool complete;      /* every letter can be read everywhere */
+  bool complete;      /* every state reads every letter */
 };
 
-/* The automaton should be clean (clean.h), or less may be seen. */
+/* The automaton should be clean (clean.h), or properties may be missed. */
 struct kind kind_of(const struct buchi *);
 
-/* Words "terminal, weak, deterministic" and so on, in the arena; "" if none fits. */
+/* Lists the properties as "terminal, weak, deterministic", in the arena; "" if there are
+ * none. */
 const char *kind_words(struct arena *, const struct kind *);
 
 #endif

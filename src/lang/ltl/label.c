@@ -1,8 +1,8 @@
 /* label.c - unions of cubes.
  *
- * Whether a cube is within a union is decided by splitting it on an atom that some cube asks
- * about; all else is built on that. What is made is tidied as two-level logic is minimised:
- * each cube is widened as far as it stays within the label, then cubes that others cover go.
+ * The basic operation tests whether a union covers a cube, by splitting the cube on an atom
+ * that the union depends on. Results are minimised as in two-level logic: each cube is widened
+ * as far as the label allows, and then cubes that the others cover are dropped.
  */
 #include "lang/ltl/label.h"
 
@@ -27,9 +27,9 @@ bool label_meet(struct label a, struct label b) {
   return false;
 }
 
-/* Among cubes from `from` on. The depth is at most the number of atoms. */
+/* True if every letter of c is in l. The recursion depth is at most the number of atoms. */
 static bool covered(struct label_cube c, struct label l) {
-  uint64_t open = 0; /* atoms that a cube asks about and c leaves open */
+  uint64_t open = 0; /* atoms that a cube of l fixes and c does not */
   for (uint32_t i = 0; i < l.n; i++) {
     if (label_cube_within(c, l.at[i]))
       return true;
@@ -121,7 +121,8 @@ struct label label_and(struct arena *arena, struct label a, struct label b) {
   return tidy(arena, (struct label){at, n});
 }
 
-/* A cube less a cube: one piece for each literal that only the second has. */
+/* Writes c minus d as disjoint cubes, one for each literal that only d has, and returns their
+ * number. */
 static uint32_t sharp(struct label_cube c, struct label_cube d, struct label_cube *out) {
   uint32_t n = 0;
   if (!label_cubes_meet(c, d)) {

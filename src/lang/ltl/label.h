@@ -1,8 +1,8 @@
-/* label.h - sets of letters: what an edge of an automaton can read.
+/* label.h - edge labels of automata, which are sets of letters.
  *
- * A letter says of each of up to 64 atoms whether it is true: bit i is atom i. A cube is the
- * set of letters with some bits given; a label is a union of cubes, with no cube for the empty
- * set. Labels of automata have few cubes, so that plain lists do.
+ * A letter is a valuation of up to 64 atoms: bit i is the value of atom i. A cube is a
+ * conjunction of literals, and a label is a union of cubes; the empty label has none. Labels
+ * have few cubes in practice, so plain arrays suffice.
  */
 #ifndef CAIRN_LANG_LTL_LABEL_H
 #define CAIRN_LANG_LTL_LABEL_H
@@ -10,7 +10,7 @@
 #include "base/arena.h"
 
 struct label_cube {
-  uint64_t yes, no; /* atoms that must be true, and false */
+  uint64_t yes, no; /* atoms that must be true, atoms that must be false */
 };
 
 struct label {
@@ -18,7 +18,7 @@ struct label {
   uint32_t n;
 };
 
-/* A label with more cubes is not made: label_minus() then takes nothing away. */
+/* If a difference would need more cubes than this, label_minus() returns `a` unchanged. */
 #define LABEL_CUBES 64u
 
 extern const struct label label_true;
@@ -29,7 +29,7 @@ static inline bool label_cube_has(struct label_cube c, uint64_t letter) {
 static inline bool label_cubes_meet(struct label_cube a, struct label_cube b) {
   return ((a.yes | b.yes) & (a.no | b.no)) == 0;
 }
-/* Whether a is a part of b. */
+/* True if a is a subset of b. */
 static inline bool label_cube_within(struct label_cube a, struct label_cube b) {
   return (b.yes & ~a.yes) == 0 && (b.no & ~a.no) == 0;
 }
@@ -39,13 +39,13 @@ bool label_meet(struct label a, struct label b); /* have a letter in common */
 bool label_within(struct label a, struct label b);
 bool label_is_true(struct label);
 
-/* Results are in the arena and tidy: no cube is superfluous or can be widened. */
+/* Results are in the arena and minimised: no cube is redundant or can be widened. */
 struct label label_of_cube(struct arena *, struct label_cube);
 struct label label_or(struct arena *, struct label a, struct label b);
 struct label label_and(struct arena *, struct label a, struct label b);
 struct label label_minus(struct arena *, struct label a, struct label b);
 
-/* An order on labels, for sorting; 0: the same cubes. */
+/* A total order for sorting. Returns 0 if the labels have the same cubes. */
 int label_compare(struct label a, struct label b);
 
 #endif

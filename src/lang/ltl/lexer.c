@@ -1,7 +1,8 @@
 /* lexer.c - the tokens of a formula.
  *
- * An expression of another language is only looked at for where it ends: its names, numbers,
- * quotes and brackets are tokens, its operators are any signs.
+ * An embedded expression belongs to another language, and the parser only has to find its end.
+ * So names, numbers, quoted strings and brackets are recognised, and its operators are just
+ * LTL_T_OTHER.
  */
 #include "lang/ltl/lexer.h"
 
@@ -14,8 +15,8 @@ struct sign {
   enum ltl_op op;
 };
 
-/* The longest first. The signs of expressions are here where a part of them would be one of
- * ours. */
+/* Longer spellings precede their prefixes. An operator of expressions is listed if its prefix
+ * would otherwise be read as an LTL operator, as with "!=". */
 static const struct sign signs[] = {
     {"<->", LTL_T_BINARY, LTL_EQUIVALENT}, {"->", LTL_T_BINARY, LTL_IMPLIES},
     {"&&", LTL_T_BINARY, LTL_AND},         {"||", LTL_T_BINARY, LTL_OR},
@@ -29,7 +30,7 @@ static const struct sign signs[] = {
     {"@", LTL_T_JOIN, LTL_TRUE},
 };
 
-/* Those of books and slides. A name ends before them. */
+/* The Unicode symbols used in textbooks. They also end a name. */
 static const struct sign symbols[] = {
     {"□", LTL_T_UNARY, LTL_ALWAYS},      {"◻", LTL_T_UNARY, LTL_ALWAYS},
     {"☐", LTL_T_UNARY, LTL_ALWAYS},      {"◇", LTL_T_UNARY, LTL_EVENTUALLY},
@@ -80,7 +81,7 @@ static const struct sign *symbol_at(const struct source *s, uint32_t from) {
   return (s->text[from] & 0x80) == 0 ? NULL : sign_at(s, from, symbols, COUNT(symbols));
 }
 
-/* After a comment that begins at `from`, or `from` if none does. */
+/* Returns the offset after the comment that starts at `from`, or `from` if there is none. */
 static uint32_t skip_comment(const struct source *s, uint32_t from) {
   if (s->length - from < 2 || s->text[from] != '/')
     return from;

@@ -1,4 +1,5 @@
-/* lexer.h - the tokens of a formula, as far as they matter outside of expressions. */
+/* lexer.h - the tokens of a formula. Embedded expressions are tokenised only far enough to find
+ * their end. */
 #ifndef CAIRN_LANG_LTL_LEXER_H
 #define CAIRN_LANG_LTL_LEXER_H
 
@@ -16,18 +17,19 @@ enum ltl_token_kind {
   LTL_T_WORD,    /* names and numbers */
   LTL_T_QUOTED,  /* 'a' "a" */
   LTL_T_JOIN,    /* . : @, which join the parts of a name */
-  LTL_T_SIGN     /* all else */
+  LTL_T_SIGN     /* any other operator or character */
 };
 
 struct ltl_token {
   enum ltl_token_kind kind;
   enum ltl_op op;
-  uint32_t begin, end; /* of the source's text */
+  uint32_t begin, end; /* offsets in the source text */
 };
 
 /* The token at `from`, after white space and comments. */
 struct ltl_token ltl_token_at(const struct source *, uint32_t from);
 
+/* True if the token's text equals `text`. */
 bool ltl_token_spells(const struct source *, struct ltl_token, const char *text);
 
 #endif

@@ -1,13 +1,13 @@
-/* parse.c - formulas by recursive descent.
+/* parse.c - a recursive descent parser for LTL formulas.
  *
- *   formula  operand {binary operand}, by strength; all associate to the left
+ *   formula  operand {binary operand}, by precedence; all are left-associative
  *   operand  (! | [] | <> | X) operand | "(" formula ")" | expression
  *
- * An expression belongs to another language, and is only delimited here: it reaches to the
- * next operator of the logic outside of all brackets. So "(" is the question: a group that an
- * operator of the logic or the end follows is a formula, as (p U q) && r, and any other group
- * begins an expression, as (x + 1) == y. The same holds for "!", which binds stronger than all
- * of an expression: !p negates an atom, but !x == 1 is one expression.
+ * An expression belongs to another language and is only delimited here: it extends to the next
+ * logical operator outside all brackets. This makes "(" ambiguous. A group is a formula if a
+ * logical operator, ")" or the end follows it, as in (p U q) && r. Any other group starts an
+ * expression, as in (x + 1) == y. "!" is ambiguous too, because it binds more tightly than the
+ * operators of expressions: !p negates an atom, but !x == 1 is one expression.
  */
 #include "lang/ltl/parse.h"
 #include "lang/ltl/lexer.h"
@@ -21,8 +21,8 @@ struct parser {
   const struct source *source;
   const struct ltl_reader *reader;
   struct ltl_formula *formula;
-  struct ltl_token token; /* the next one */
-  uint32_t end;           /* of the last one taken */
+  struct ltl_token token; /* the lookahead */
+  uint32_t end;           /* where the last consumed token ends */
   uint32_t depth;
 };
 
@@ -30,7 +30,8 @@ static struct span span_of(const struct parser *p, uint32_t begin, uint32_t end)
   return (struct span){p->source, begin, end};
 }
 
-/* Where no model gives names a meaning, G and F before an operand are operators, as in GF a. */
+/* Like ltl_token_at(). If there is no model whose names they could be, G and F before an
+ * operand are operators, as in GF a. */
 static struct ltl_token token_at(const struct parser *p, uint32_t from) {
   const struct ltl_token t = ltl_token_at(p->source, from);
   const char *text = p->source->text + t.begin;
@@ -75,6 +76,8 @@ struct ltl_node *ltl_node_make(struct arena *arena, enum ltl_op op, const struct
   return node;
 }
 
+/* Makes an operator node that spans from `begin` to the last consumed token. Returns NULL after
+ * an error if the tree gets too high. */
 static struct ltl_node *join(struct parser *p, enum ltl_op op, const struct ltl_node *a,
                              const struct ltl_node *b, uint32_t begin) {
   struct ltl_node *node = ltl_node_make(p->arena, op, a, b, span_of(p, begin, p->end));
@@ -91,8 +94,8 @@ static bool ends_expression(struct ltl_token t) {
   return t.kind == LTL_T_END || t.kind == LTL_T_BINARY || t.kind == LTL_T_CLOSE;
 }
 
-/* From an opening bracket to the one that closes it; a temporal operator must not be inside,
- * except where the group itself may be a formula. False after a message. */
+/* Advances *t from an opening bracket to the matching closing one. Temporal operators inside
+ * are an error unless `may_be_formula`. Returns false after reporting an error. */
 static bool skip_group(struct parser *p, bool may_be_formula, struct ltl_token *t) {
   const struct ltl_token open = *t;
   uint32_t depth = 0;
@@ -127,11 +130,11 @@ static bool is_operand(const struct parser *p, struct ltl_token t) {
   return (t.kind == LTL_T_WORD && !is_operator_word(p, t)) || t.kind == LTL_T_QUOTED;
 }
 
-/* How far the expression reaches whose first token is `t`: its last token. *simple: it is one
- * name, with what is joined to it. False after a message. */
+/* Finds the last token of the expression that starts at `t`. *simple is set if the expression
+ * is a single name, possibly qualified or indexed. Returns false after reporting an error. */
 static bool delimit(struct parser *p, struct ltl_token t, struct ltl_token *last,
                     bool *simple) {
-  bool operand = false; /* the token before was one */
+  bool operand = false; /* the previous token ended an operand */
   *simple = is_operand(p, t);
   *last = t;
   for (; !ends_expression(t); t = after(p, t)) {
@@ -147,7 +150,7 @@ static bool delimit(struct parser *p, struct ltl_token t, struct ltl_token *last
   return true;
 }
 
-/* The number of an expression where no language gives it one: that of the same text. */
+/* The number of the atom with this text, or n_atoms if it is new. Used without a reader. */
 static uint32_t number_of(const struct ltl_formula *f, const char *text) {
   uint32_t i = 0;
   while (i < f->n_atoms && strcmp(f->atom[i], text) != 0)
@@ -177,7 +180,7 @@ static struct ltl_node *make_atom(struct parser *p, struct span span) {
   return node;
 }
 
-/* expression: true | false | 1 | 0 | skip | whatever the language takes */
+/* expression: true | false | 1 | 0 | skip | any expression of the language */
 static struct ltl_node *parse_expression(struct parser *p, struct ltl_token last) {
   static const char *const constant[] = {"true", "1", "skip", "false", "0"};
   const struct ltl_token first = p->token;
@@ -236,8 +239,8 @@ static bool is_name(const struct parser *p, struct ltl_token t) {
   return t.kind == LTL_T_WORD && !isdigit((unsigned char)p->source->text[t.begin]);
 }
 
-/* Whether the closed group is (condition -> value : value). A ':' between two names, or after
- * an index, joins the parts of one name. */
+/* True if the balanced group at `t` is a conditional expression, (condition -> value : value).
+ * A ':' between two names, or between an index and a name, is part of a remote reference. */
 static bool is_choice(const struct parser *p, struct ltl_token t) {
   struct ltl_token last = t;
   bool arrow = false;
@@ -255,7 +258,8 @@ static bool is_choice(const struct parser *p, struct ltl_token t) {
   }
 }
 
-/* Whether the group that `t` opens is a formula. False after a message also. */
+/* Sets *formula to whether the group that `t` opens is a formula. Returns false after reporting
+ * an error. */
 static bool is_formula_group(struct parser *p, struct ltl_token t, bool *formula) {
   const struct ltl_token open = t;
   if (!skip_group(p, true, &t))
@@ -271,8 +275,7 @@ static struct ltl_node *parse_unary(struct parser *p, enum ltl_op op) {
   return a == NULL ? NULL : join(p, op, a, NULL, begin);
 }
 
-/* What follows one "!" or several decides whether they negate a formula or begin an
- * expression. */
+/* The text after a run of "!" decides whether they negate a formula or start an expression. */
 static struct ltl_node *parse_not(struct parser *p) {
   struct ltl_token t = p->token;
   struct ltl_token last;
@@ -326,7 +329,7 @@ static struct ltl_node *parse_operand(struct parser *p) {
   return node;
 }
 
-/* An implication whose left side is only a part of what was meant. */
+/* Warns about [] p -> q, which is usually meant as [] (p -> q). */
 static void check_implication(struct parser *p, const struct ltl_node *root) {
   if (root->op != LTL_IMPLIES || root->a->op != LTL_ALWAYS || root->a->grouped)
     return;
@@ -340,7 +343,8 @@ static void check_implication(struct parser *p, const struct ltl_node *root) {
             implies);
 }
 
-/* Letters that other notations have for operators. */
+/* After a syntax error, adds a hint if the text uses G or F, the operators of other
+ * notations. */
 static void hint_at_letters(struct parser *p) {
   struct ltl_token t = ltl_token_at(p->source, 0);
   for (; t.kind != LTL_T_END; t = after(p, t))
@@ -350,7 +354,8 @@ static void hint_at_letters(struct parser *p) {
     }
 }
 
-/* No model refuses a proposition that was meant as a formula of another notation. */
+/* Warns if atom i looks like a formula in another notation, such as GFa or a & b. Without a
+ * model, nothing else would reject it. */
 static void check_proposition(struct parser *p, uint32_t i) {
   const char *text = p->formula->atom[i], *after_letters = text + strspn(text, "GFX");
   const bool is_glued = after_letters > text && islower((unsigned char)*after_letters) &&

@@ -1,13 +1,13 @@
-/* parse.h - formulas of linear temporal logic, read for every language.
+/* parse.h - the LTL parser that all input languages share.
  *
- * From weak to strong, as Spin's inline formulas:
+ * Precedence from lowest to highest, as in Spin's inline formulas:
  *
- *   -> <->  implies equivalent                       to the left
- *   ||  \/                                           to the left
- *   &&  /\                                           to the left
- *   U V W   until stronguntil release weakuntil      to the left
+ *   -> <->  implies equivalent                       left-associative
+ *   ||  \/                                           left-associative
+ *   &&  /\                                           left-associative
+ *   U V W   until stronguntil release weakuntil      left-associative
  *   ! [] <> X  always eventually next
- *   an expression of the language, as x + 1 == y
+ *   an expression of the language, such as x + 1 == y
  *
  * So [] p U q is ([] p) U q, and [] x == 1 is [] (x == 1).
  */
@@ -16,16 +16,16 @@
 
 #include "lang/ltl/syntax.h"
 
-/* What the language that embeds the formula knows. */
+/* The callback through which the embedding language parses atoms. */
 struct ltl_reader {
-  /* Reads an expression and gives its number, the same for expressions that are the same,
-   * numbers being given out from 0. False after a message. */
+  /* Parses the expression in the span and sets *number. Numbers count up from 0, and equal
+   * expressions get the same one. Returns false after reporting an error. */
   bool (*atom)(void *context, struct diag *, struct span, uint32_t *number);
   void *context;
 };
 
-/* Reads the whole source as one formula. Reader NULL: any expression is taken, and the same
- * text is the same atom. NULL after one message. */
+/* Parses the whole source as one formula. Without a reader, any expression is accepted and
+ * atoms are equal if their texts are. Returns NULL after reporting one error. */
 struct ltl_formula *ltl_parse(struct arena *, struct diag *, const struct source *,
                               const struct ltl_reader *);
 

@@ -1,12 +1,12 @@
-/* remove_fin.c - each part of a condition has a copy of the automaton.
+/* remove_fin.c - removes Fin from a condition, with one copy of the automaton for each part
+ * (acceptance.h).
  *
- * A run that is accepted by a part passes its Fin marks for a last time. So the copy of the
- * part lacks the edges with such marks, and what is left to ask of runs in it is to pass marks
- * of its clauses again and again. Runs begin in the automaton as it was, where nothing is
- * accepted, and may go over to a copy on any edge that the copy has; that is where the
- * automaton guesses. What a run does in the end it does in a component, so a copy consists of
- * those components only that have marks of all its clauses. A part without Fin has no copy: the
- * automaton as it was accepts for it.
+ * A run that a part accepts passes the part's Fin marks for a last time. So the part's copy
+ * lacks the edges with those marks, and a run in it only has to pass a mark of each clause
+ * infinitely often. Runs start in the original automaton and may jump nondeterministically to a
+ * copy, on any edge that is free of its Fin marks. A run eventually stays in one component, so
+ * a copy has only the components with marks of all its clauses. A first part without Fin needs
+ * no copy: the original automaton accepts for it, and otherwise accepts nothing.
  */
 #include "lang/ltl/remove_fin.h"
 
@@ -16,13 +16,14 @@
 
 struct removal {
   struct arena *arena;
-  const struct buchi_edges *edges; /* as given */
-  uint32_t n_given;                /* states */
-  uint32_t n_states, n_marks;      /* of what is made */
+  const struct buchi_edges *edges; /* of the input */
+  uint32_t n_given;                /* states of the input */
+  uint32_t n_states, n_marks;      /* of the result */
   struct buchi_edges out;
 };
 
-/* The marks of an edge in a copy: one for each clause, and all that the copy has no use for. */
+/* The marks of an edge in a copy: mark i if it satisfies clause i, and all marks that the part
+ * does not use. */
 static uint64_t marks_of(const struct removal *r, const struct acceptance_part *part,
                          uint64_t marks) {
   uint64_t out = 0;
@@ -31,7 +32,7 @@ static uint64_t marks_of(const struct removal *r, const struct acceptance_part *
   return out | (bits_lowest(r->n_marks) & ~bits_lowest(part->n));
 }
 
-/* All states, without the edges that the part forbids. */
+/* The automaton without the edges that have a Fin mark of the part. */
 static const struct buchi *without(const struct removal *r,
                                    const struct acceptance_part *part) {
   const struct buchi like = {.arena = r->arena, .n_marks = r->n_marks};
@@ -68,7 +69,7 @@ static void add_copy(struct removal *r, const struct acceptance_part *part) {
   }
 }
 
-/* As many marks as a part has clauses; one at least where not every run is accepted. */
+/* The most clauses of any part, and at least 1 unless every run is accepted. */
 static uint32_t count_marks(const struct acceptance_parts *parts) {
   uint32_t most = parts->n == 1 && parts->at[0].fin == 0 ? 0 : 1;
   for (uint32_t i = 0; i < parts->n; i++)

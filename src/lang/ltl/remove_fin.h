@@ -1,15 +1,15 @@
-/* remove_fin.h - from any condition of acceptance to generalised Büchi acceptance. */
+/* remove_fin.h - converts any acceptance condition to generalised Büchi acceptance. */
 #ifndef CAIRN_LANG_LTL_REMOVE_FIN_H
 #define CAIRN_LANG_LTL_REMOVE_FIN_H
 
 #include "lang/ltl/acceptance.h"
 #include "lang/ltl/buchi.h"
 
-/* Edges times copies: with more, no automaton is made. */
+/* The limit on the automaton's size times the number of copies. */
 #define REMOVE_FIN_EDGES 4000000u
 
-/* The automaton of these edges, which accepts a run if the condition over their marks does. The
- * list is used up. NULL: it would be too large. */
+/* Returns a generalised Büchi automaton equivalent to these edges under the given condition, or
+ * NULL if it would be too large. Takes over the list of edges. */
 struct buchi *remove_fin(struct arena *, uint32_t n_states, uint32_t initial,
                          struct buchi_edges *, const struct acceptance *);
 

@@ -1,29 +1,30 @@
-/* rewrite.c - formulas made simpler.
+/* rewrite.c - simplifies formulas by rewriting.
  *
- * From the leaves up, each operator is rebuilt over operands that are simple already, by rules
- * of Somenzi and Bloem 2000 (section 3), Etessami and Holzmann 2000 (section 3) and Babiak and
- * others 2012 (section 3.1). The aim is few states of the automaton, not a short formula: parts
- * whose truth is the same at all times (alternating ones, as [] <> p) are moved out of
- * temporal operators, where they need not be tracked.
+ * Bottom-up, each operator is rebuilt over its simplified operands, by the rules of Somenzi and
+ * Bloem 2000 (section 3), Etessami and Holzmann 2000 (section 3) and Babiak and others 2012
+ * (section 3.1). The aim is a small automaton, not a short formula. Alternating subformulas
+ * such as [] <> p have the same truth value at every position, so they are moved out of
+ * temporal operators.
  *
- * Rules are only written for and, next and until. Or and release are rebuilt through their
- * negations, so that each rule has its dual.
+ * Rules are written only for and, next and until. Or and release are rebuilt through their
+ * negations, which gives each rule its dual.
  */
 #include "lang/ltl/rewrite.h"
 
 #include "lang/ltl/implies.h"
 
-/* Steps after which formulas are only put together: a bound on time for odd ones. */
+/* After this many steps the rules for until and and are no longer applied. This bounds the time
+ * for pathological formulas. */
 #define REWRITE_STEPS 100000u
 
-/* Operands of one "and" that are compared with each other. */
+/* The largest conjunction whose operands are compared pairwise. */
 #define REWRITE_COMPARED 64u
 
 struct rewrite {
   struct core_set *set;
   struct arena *arena;
   struct implies *implies;
-  const struct core **known; /* by id: simplified */
+  const struct core **known; /* the simplified form, indexed by id */
   uint32_t n_known;
   uint32_t steps;
 };
@@ -74,8 +75,8 @@ static const struct core *make_release(struct rewrite *r, const struct core *a,
   return negation(r, make_until(r, negation(r, a), negation(r, b)));
 }
 
-/* Parts the operands of f, an `op` or a single formula, into those with one of the traits
- * in `any`, or all of those in `all`, and the others. */
+/* Splits the operands of f (or f itself, if it is not an `op`) into those with one of the
+ * traits in `any` and the others. CORE_ALTERNATING requires both of its traits. */
 static void part(struct rewrite *r, const struct core *f, enum core_op op, uint32_t any,
                  struct list *with, struct list *without) {
   const uint32_t n = f->op == op ? f->n : 1;
@@ -88,7 +89,8 @@ static void part(struct rewrite *r, const struct core *f, enum core_op op, uint3
 
 /* ---- next ---- */
 
-/* X f = f if f is alternating; such parts of an and (an or) are moved out. */
+/* X f is f if f is alternating. Alternating operands of an and or an or are moved out of the
+ * X. */
 static const struct core *make_next(struct rewrite *r, const struct core *a) {
   if (has(a, CORE_ALTERNATING))
     return a;
@@ -105,8 +107,8 @@ static const struct core *make_next(struct rewrite *r, const struct core *a) {
 
 /* ---- until ---- */
 
-/* Before b holds, b does not: so what !b implies need not be asked of a, and what implies b
- * is no way to wait. */
+/* Simplifies the a of a U b. It matters only while b is false, so conjuncts that !b implies and
+ * disjuncts that imply b can be dropped. */
 static const struct core *waiting(struct rewrite *r, const struct core *a,
                                   const struct core *b) {
   if (implies(r->implies, a, b))
@@ -124,8 +126,9 @@ static const struct core *waiting(struct rewrite *r, const struct core *a,
   return kept.n == a->n ? a : core_many(r->set, a->op, kept.n, kept.at);
 }
 
-/* <> b, where b is an or: what is eventual already is moved out, what is universal gets an
- * operator of its own (both then find their like), and <> (c U d) is <> d. */
+/* Rewrites <> b for a disjunction b. Eventual disjuncts are moved out, universal ones get their
+ * own <> (both can then merge with similar formulas), and <> (c U d) becomes <> d. Returns NULL
+ * if nothing changes. */
 static const struct core *eventually_or(struct rewrite *r, const struct core *b) {
   struct list out = {0};
   struct list in = {0};
@@ -146,7 +149,7 @@ static const struct core *eventually_or(struct rewrite *r, const struct core *b)
   return make_or(r, &out);
 }
 
-/* <> [] (x || u), u universal, is <> [] x || <> u. */
+/* <> [] (x || u) is <> [] x || <> u if u is universal. Returns NULL if b has another form. */
 static const struct core *eventually_always(struct rewrite *r, const struct core *b) {
   struct list out = {0};
   struct list in = {0};
@@ -164,7 +167,7 @@ static const struct core *eventually_always(struct rewrite *r, const struct core
   return make_or(r, &out);
 }
 
-/* Rules for <> b alone; NULL: none applies. */
+/* The rules specific to <> b. Returns NULL if none applies. */
 static const struct core *eventually(struct rewrite *r, const struct core *b) {
   if (b->op == CORE_UNTIL)
     return make_until(r, constant(r, true), b->of[1]);
@@ -175,7 +178,7 @@ static const struct core *eventually(struct rewrite *r, const struct core *b) {
   return eventually_always(r, b);
 }
 
-/* Rules for what is waited for; NULL: none applies. */
+/* The general rules for a U b. Returns NULL if none applies. */
 static const struct core *until_of(struct rewrite *r, const struct core *a,
                                    const struct core *b) {
   struct list out = {0};
@@ -224,8 +227,7 @@ static const struct core *make_until(struct rewrite *r, const struct core *a,
 
 /* ---- and ---- */
 
-/* <> c && (c R d) is d U (c && d): d holds up to where c does, and that comes. NULL: the two
- * formulas are no such pair. */
+/* <> c && (c R d) is d U (c && d). Returns NULL if x and y are not such a pair. */
 static const struct core *strong_release(struct rewrite *r, const struct core *x,
                                          const struct core *y) {
   if (y->op == CORE_UNTIL)
@@ -235,9 +237,9 @@ static const struct core *strong_release(struct rewrite *r, const struct core *x
   return make_until(r, y->of[1], and_of(r, x->of[1], y->of[1]));
 }
 
-/* Two operands as one: X a && X b, (a U c) && (b U c), (c R a) && (c R b), and <> a && <> b
- * of universal formulas. [] a && [] b stay apart if a or b is eventual, for [] <> p is better
- * tracked alone. NULL: they stay two. */
+/* Merges two conjuncts into one: X a && X b, (a U c) && (b U c), (c R a) && (c R b), and <> a
+ * && <> b for universal a and b. [] a && [] b stay apart if either is eventual, because [] <> p
+ * translates better alone. Returns NULL if they cannot be merged. */
 static const struct core *merge(struct rewrite *r, const struct core *x, const struct core *y) {
   if (x->op != y->op)
     return strong_release(r, x, y);
@@ -267,7 +269,7 @@ static bool merge_some(struct rewrite *r, struct list *of) {
   return false;
 }
 
-/* x without the disjuncts that y excludes. */
+/* Returns x without the disjuncts that contradict y, or false if all of x does. */
 static const struct core *excluding(struct rewrite *r, const struct core *x,
                                     const struct core *y) {
   if (implies(r->implies, y, negation(r, x)))
@@ -281,7 +283,8 @@ static const struct core *excluding(struct rewrite *r, const struct core *x,
   return kept.n == x->n ? x : core_many(r->set, CORE_OR, kept.n, kept.at);
 }
 
-/* What another operand implies is dropped, and what it excludes. */
+/* Drops one conjunct that another implies, or the disjuncts of one that contradict another.
+ * Returns true if the list changed. */
 static bool compare_some(struct rewrite *r, struct list *of) {
   for (uint32_t i = 0; i < of->n; i++)
     for (uint32_t k = 0; k < of->n; k++) {
@@ -348,7 +351,7 @@ static const struct core *simplify(struct rewrite *r, const struct core *f) {
 const struct core *rewrite_simplify(struct core_set *set, const struct core *f) {
   struct rewrite r = {.set = set, .arena = core_arena(set)};
   r.implies = implies_open(r.arena);
-  for (int round = 0; round < 4; round++) { /* what one rule made may suit another */
+  for (int round = 0; round < 4; round++) { /* one rule's result may enable another */
     r.n_known = core_count(set);
     r.known = ARENA_ARRAY(r.arena, r.n_known, const struct core *);
     const struct core *simpler = simplify(&r, f);

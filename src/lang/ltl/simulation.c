@@ -1,18 +1,19 @@
 /* simulation.c - reduction by simulation (Somenzi and Bloem 2000, section 4; Etessami and
- * Holzmann 2000, section 4), on edges with marks.
+ * Holzmann 2000, section 4), for marks on edges.
  *
- * t simulates s if for every letter of every edge of s, t has an edge with that letter and no
- * fewer marks, to a state that simulates the one that s goes to. Different letters of one edge
- * may be matched by different edges. The relation is the largest one, found by taking pairs
- * out of the full one.
+ * t simulates s if, for every letter of every edge of s, t has an edge with that letter and at
+ * least the same marks, whose target simulates the first edge's target. Different letters of
+ * one edge may be matched by different edges. The largest such relation is found by removing
+ * pairs from the full one.
  *
- * Backwards it is the same on the automaton turned round, where the initial state is only
- * simulated by itself.
+ * Backward simulation is the same on the reversed automaton, except that the initial state is
+ * simulated only by itself.
  *
- * A run passes edges between components finitely often, so for languages such an edge of t
- * counts as having all marks. That relation is sound for inclusion and is no preorder, so it
- * must not be used to merge. It is used so: if s and t have the same language and t does not
- * reach s, edges to s may go to t instead, for what t accepts does not change by that.
+ * A run passes edges between components only finitely often, so for language inclusion such an
+ * edge of t counts as having all marks. This relation implies inclusion but is not a preorder,
+ * so it must not be used to merge states. It can redirect edges: if s and t have the same
+ * language and t does not reach s, edges to s may lead to t instead, because that does not
+ * change what t accepts.
  */
 #include "lang/ltl/simulation.h"
 
@@ -25,10 +26,11 @@
 struct relation {
   const struct buchi *b;
   uint32_t words;
-  uint64_t *above;                /* for each state, those that simulate it */
-  const struct components *free_; /* edges between these have all marks; NULL: none */
+  uint64_t *above;                /* [state]: the bit set of states that simulate it */
+  const struct components *free_; /* if set, edges between these count as having all marks */
 };
 
+/* True if t simulates s. */
 static bool is_above(const struct relation *r, uint32_t s, uint32_t t) {
   return bits_test(r->above + (size_t)s * r->words, t);
 }
@@ -39,7 +41,7 @@ static bool matches(const struct relation *r, const struct buchi_edge *e,
   return (any_marks || (e->marks & ~f->marks) == 0) && is_above(r, e->to, f->to);
 }
 
-/* Whether the edges of t match this edge, letter by letter. */
+/* True if every letter of e is matched by some edge of t. */
 static bool edge_matched(const struct relation *r, const struct buchi_edge *e, uint32_t t) {
   const struct buchi *b = r->b;
   struct label_cube all[LABEL_CUBES];
@@ -71,7 +73,8 @@ static bool leads_to_one_of(const struct buchi *b, uint32_t s, const bool *set) 
   return false;
 }
 
-/* What simulates s is looked at again after less simulates a state that s leads to. */
+/* Computes the greatest fixed point. State s is examined again only after one of its successors
+ * has lost a simulating state. */
 static void refine(struct relation *r) {
   const uint32_t n = r->b->n_states;
   bool *changed = ARENA_ARRAY(r->b->arena, n, bool); /* since the last round */
@@ -101,7 +104,7 @@ static struct relation relate(const struct buchi *b, const struct components *fr
   return r;
 }
 
-/* The first of the states that simulate s and are simulated by it. */
+/* The lowest-numbered state that simulates s and is simulated by it. */
 static uint32_t first_equal(const struct relation *r, uint32_t s) {
   for (uint32_t t = 0; t < s; t++)
     if (is_above(r, s, t) && is_above(r, t, s))
@@ -111,7 +114,7 @@ static uint32_t first_equal(const struct relation *r, uint32_t s) {
 
 /* ---- forward and backward ---- */
 
-/* Whether all that is accepted from edge e on is from edge f on, too. */
+/* True if every word that is accepted through edge e is also accepted through edge f. */
 static bool is_as_good(const struct relation *r, const struct buchi_edge *f,
                        const struct buchi_edge *e) {
   const struct components *c = r->free_;
@@ -120,8 +123,8 @@ static bool is_as_good(const struct relation *r, const struct buchi_edge *f,
          is_above(r, e->to, f->to);
 }
 
-/* Takes letters from edges where another edge of the same state is as good. One edge after
- * the other: what is taken from an edge is with one that still has it. */
+/* Removes from each edge the letters of the same state's edges that dominate it. Edges are
+ * updated one at a time, so a removed letter is always still on another edge. */
 static struct buchi *prune(const struct relation *r) {
   const struct buchi *b = r->b;
   struct buchi_edges edges = buchi_copy_edges(b);
@@ -136,6 +139,7 @@ static struct buchi *prune(const struct relation *r) {
   return buchi_make(b, b->n_states, b->initial, &edges);
 }
 
+/* Merges states that simulate each other. Returns NULL if there are none. */
 static struct buchi *merge(const struct relation *r) {
   const struct buchi *b = r->b;
   uint32_t *to = ARENA_ARRAY(b->arena, b->n_states, uint32_t);
@@ -187,9 +191,9 @@ struct buchi *simulation_backward(const struct buchi *b) {
   return turn(by_relation(&r));
 }
 
-/* ---- by language ---- */
+/* ---- language inclusion ---- */
 
-/* The state in the lowest component that has the same language as s, or s. */
+/* The state in the lowest component that has the same language as s; possibly s itself. */
 static uint32_t stand_in(const struct relation *r, const struct components *c, uint32_t s) {
   uint32_t best = s;
   for (uint32_t t = 0; t < r->b->n_states; t++)
@@ -212,7 +216,7 @@ struct buchi *simulation_redirect(const struct buchi *b) {
   }
   if (!changed)
     return prune(&r);
-  for (uint32_t s = 0; s < b->n_states; s++) /* a stand-in may have one itself */
+  for (uint32_t s = 0; s < b->n_states; s++) /* a representative may itself be replaced */
     while (to[to[s]] != to[s])
       to[s] = to[to[s]];
   struct buchi_edges edges = buchi_copy_edges(b);

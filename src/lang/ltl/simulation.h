@@ -1,22 +1,23 @@
-/* simulation.h - states of a Büchi automaton that can do whatever others can. */
+/* simulation.h - reduces a Büchi automaton by simulation relations. */
 #ifndef CAIRN_LANG_LTL_SIMULATION_H
 #define CAIRN_LANG_LTL_SIMULATION_H
 
 #include "lang/ltl/buchi.h"
 
-/* Larger automata are left as they are: the relation is a square of bits. */
+/* Larger automata are returned unchanged, because the relation is a quadratic bit matrix. */
 #define SIMULATION_STATES 600u
 
-/* Each gives an automaton of the same language with no more states and edges. The automaton
- * given should be clean (clean.h). */
+/* Each function returns an equivalent automaton with no more states or edges. The input should
+ * be clean (clean.h). */
 
-/* By direct simulation: states that simulate each other become one, and a letter is taken from
- * an edge if another with as many marks leads to a state that can do more. */
+/* Direct simulation. States that simulate each other are merged. If there are none, an edge
+ * loses the letters of any other edge that has its marks and leads to a simulating state. */
 struct buchi *simulation_forward(const struct buchi *);
-/* The same, looking backwards. */
+/* Backward simulation: the same reduction on the reversed automaton. */
 struct buchi *simulation_backward(const struct buchi *);
-/* By language, as far as simulation shows it when marks between components count for nothing:
- * states that a component lower down can stand for are replaced by it, and so are edges. */
+/* Language inclusion, approximated by a simulation that ignores marks between components. A
+ * state is replaced by an equivalent one in a lower component. If there is none, edges between
+ * components are pruned. */
 struct buchi *simulation_redirect(const struct buchi *);
 
 #endif

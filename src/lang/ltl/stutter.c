@@ -1,23 +1,22 @@
 /* stutter.c - stutter invariance (Michaud and Duret-Lutz 2015, section 4).
  *
- * If a word of the formula and a word that it excludes are equal but for repetitions, both can
- * be lengthened, by repetitions only, to one and the same word. So each automaton is given the
- * choice to stay where it is while the letter that it read last is repeated; the formula is
- * stutter-invariant if the product of the two accepts nothing. A state of the product is a
- * pair of states and the letter that was read last.
+ * If an accepted and a rejected word differ only in repetitions of letters, more repetitions
+ * turn both into the same word. So the automata of the formula and of its negation may each
+ * stay in their state while the last letter repeats, and the formula is stutter-invariant if
+ * their product accepts nothing. A product state is a pair of states and the last letter read.
  */
 #include "lang/ltl/stutter.h"
 
 #include "lang/ltl/components.h"
 
-/* Beyond these it is not looked at. */
+/* Beyond these limits the result is unknown. */
 #define STUTTER_ATOMS 6u
 #define STUTTER_EDGES 400000u
 
 struct product {
   const struct buchi *side[2];
-  uint64_t atoms;     /* that occur */
-  uint32_t n_letters; /* 2 to the power of them */
+  uint64_t atoms;     /* the atoms that occur in labels */
+  uint32_t n_letters; /* 2 to the power of their number */
   struct buchi_edges edges;
 };
 
@@ -43,13 +42,13 @@ static uint64_t letter_of(uint64_t atoms, uint32_t i) {
   return letter;
 }
 
-/* Letter n_letters: none was read yet. */
+/* The number of a product state. `last` is n_letters before the first letter. */
 static uint32_t pair_of(const struct product *p, uint32_t a, uint32_t b, uint32_t last) {
   return (a * p->side[1]->n_states + b) * (p->n_letters + 1) + last;
 }
 
-/* A step of a side that stays has no marks. Of an automaton without marks each step that moves
- * has one. */
+/* The product's marks for an edge of one side. An automaton without marks gets one on every
+ * edge, so that it cannot accept by stuttering forever. */
 static uint64_t marks_of(const struct product *p, int side, const struct buchi_edge *e) {
   const uint64_t marks = p->side[side]->n_marks == 0 ? 1 : e->marks;
   const uint32_t shift = p->side[0]->n_marks == 0 ? 1 : p->side[0]->n_marks;
@@ -60,7 +59,7 @@ static void push(struct product *p, uint32_t from, uint32_t to, uint64_t marks) 
   *ARENA_PUSH(p->side[0]->arena, &p->edges) = (struct buchi_edge){from, to, marks, label_true};
 }
 
-/* All steps of the pair that read the letter. */
+/* Adds the edges of product state (a, b, last) that read `letter`. */
 static void step(struct product *p, uint32_t a, uint32_t b, uint32_t last, uint32_t letter) {
   const struct buchi *x = p->side[0];
   const struct buchi *y = p->side[1];
@@ -91,7 +90,7 @@ static bool is_empty(const struct buchi *b) {
   return true;
 }
 
-/* Whether no word of the one is a word of the other but for repetitions. */
+/* Builds the product and tests it for emptiness. */
 static enum stutter compare(const struct buchi *yes, const struct buchi *no) {
   struct product p = {.side = {yes, no}};
   p.atoms = atoms_of(yes) | atoms_of(no);
@@ -123,9 +122,10 @@ bool stutter_is_invariant(const struct buchi *yes, const struct buchi *no) {
 
 /* ---- one automaton ---- */
 
-/* The one run of a word is not accepted if it comes to an end, or leaves a mark behind: a copy
- * of the automaton for each mark, without the edges that have it, is entered from the first
- * one at any time. State 0 of the result is where a run goes that has come to its end. */
+/* Complements a deterministic automaton. It rejects a word if the unique run blocks, or
+ * eventually avoids some mark. For each mark there is a copy of the automaton without the edges
+ * that have it, which a run can enter at any time. State 0 of the result is an accepting sink
+ * for blocked runs. */
 static const struct buchi *complement(const struct buchi *b) {
   const struct buchi like = {.arena = b->arena, .n_marks = 1};
   struct buchi_edges edges = {0};

@@ -1,8 +1,9 @@
-/* translate.c - the way from a formula to an automaton, step by step.
+/* translate.c - the pipeline from a formula to an automaton.
  *
- * formula -> simpler formula -> alternating automaton -> generalised Büchi automaton -> reduced
- * -> one mark only, where wanted -> reduced again. Reductions are repeated as long as they
- * help: each may make room for another.
+ * The formula is simplified and translated to an alternating automaton, and that to a
+ * generalised Büchi automaton, which is reduced. If a single mark is wanted, it is then
+ * degeneralised and reduced again. The reductions repeat while the automaton shrinks, because
+ * each may enable another.
  */
 #include "lang/ltl/translate.h"
 
@@ -14,9 +15,10 @@
 
 #include <stdlib.h>
 
-/* Orders of marks that are tried: all of three marks. */
+/* How many orders of the marks degeneralisation tries. Six covers all orders of three marks. */
 #define TRANSLATE_ORDERS 6u
 
+/* A key that compares automata by states, then edges, then cubes. */
 static uint64_t size_of(const struct buchi *b) {
   uint64_t cubes = 0;
   for (uint32_t i = 0; i < b->n_edges; i++)
@@ -43,7 +45,7 @@ static const struct buchi *reduce(const struct buchi *b, unsigned steps) {
   return buchi_reachable(b);
 }
 
-/* The i-th order of n marks: rotations, and for three marks also turned round. */
+/* The i-th order of n marks: rotation i / 2, reversed if i is odd. */
 static void order_of(uint32_t n, uint32_t i, uint8_t *order) {
   for (uint32_t k = 0; k < n; k++) {
     const uint32_t at = (k + i / 2) % n;
@@ -51,6 +53,7 @@ static void order_of(uint32_t n, uint32_t i, uint8_t *order) {
   }
 }
 
+/* Degeneralises with several orders of the marks and returns the smallest result. */
 static const struct buchi *with_one_mark(const struct buchi *b,
                                          const struct translate_options *o) {
   const bool on_states = o->acceptance == TRANSLATE_STATES;
