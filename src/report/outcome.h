@@ -94,7 +94,8 @@ struct outcome {
   const struct search_options *search; /* that search's options, or NULL */
   enum outcome_verdict verdict;
   const char *reason; /* why there was no search, or why its result is in doubt; or NULL */
-  /* the user asked for safety only, so unchecked properties do not affect the verdict */
+  /* --property was given without acceptance, so unchecked properties do not affect the
+   * verdict. */
   bool asked;
   /* the property of terminal components checked ("soundness"), or NULL */
   const char *components;

@@ -1,7 +1,7 @@
-/* progress.h - one line that says how a long search is doing.
+/* progress.h - the progress line of a long search.
  *
- * Shown on standard error only if that is a terminal, from a moment after the
- * start on, and erased at the end: nothing of it reaches a pipe or a file.
+ * It appears on standard error shortly after the start, and only on a terminal. It is erased at
+ * the end, so none of it reaches a pipe or a file.
  */
 #ifndef CAIRN_REPORT_PROGRESS_H
 #define CAIRN_REPORT_PROGRESS_H
@@ -16,17 +16,17 @@ struct progress {
   double last_time;
   uint64_t last_events;
   double rate;                              /* events per second, smoothed */
-  const struct search_limit_options *limit; /* what may end the search */
+  const struct search_limit_options *limit; /* to show how far away the limits are */
   uint64_t memory;                          /* the budget, bytes */
 };
 
-/* The limits must outlive it. */
+/* The limits must outlive the struct progress. */
 void progress_begin(struct progress *, FILE *out, const struct search_limit_options *,
                     uint64_t memory);
 void progress_show(struct progress *, const struct search_figures *);
 void progress_end(struct progress *);
 
-/* Who is told of the progress of a verification. */
+/* Where the progress of a verification is reported. */
 struct progress_host {
   FILE *terminal; /* gets a progress line; or NULL */
   /* Called about ten times per second, and returns false to stop the search; or NULL. */
