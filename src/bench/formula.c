@@ -1,18 +1,18 @@
-/* formula.c - small expressions over figures of runs: recursive descent by the
- * grammar of the header, evaluated while it is read. */
+/* formula.c - a recursive descent parser for the grammar in formula.h, which evaluates as it
+ * reads. */
 #include "bench/formula.h"
 
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
-/* Parentheses and signs within each other: more is a mistake, and must not eat the stack. */
+/* Bounds the nesting of parentheses and unary operators, to protect the stack. */
 #define FORMULA_MOST_DEPTH 100u
 
 struct reader {
   const char *at;
-  const struct formula_scope *scope; /* NULL: only the grammar is looked at */
-  const char *problem;               /* the first one */
+  const struct formula_scope *scope; /* NULL: only the syntax is checked */
+  const char *problem;               /* the first error */
   const char *where;
   uint32_t depth;
   bool repeating; /* within min, max or median */
@@ -42,7 +42,7 @@ static void skip_blanks(struct reader *r) {
     r->at++;
 }
 
-/* Takes the mark if it comes next. */
+/* Consumes the token if it comes next. */
 static bool take(struct reader *r, const char *mark) {
   skip_blanks(r);
   size_t length = strlen(mark);
@@ -107,7 +107,7 @@ static double pick(enum reader_function function, double *value, uint32_t n) {
   }
 }
 
-/* The same text is read once for each repetition, with another meaning of its names. */
+/* Evaluates the argument once for each repetition, by reading its text again. */
 static struct formula_value over_repeats(struct reader *r, enum reader_function function) {
   const struct formula_scope *scope = r->scope;
   const char *begin = r->at;
@@ -248,7 +248,7 @@ static struct formula_value arithmetic(char sign, struct formula_value a,
   }
 }
 
-/* Parts with signs between them, from the left. */
+/* Reads operands joined by the left-associative operators in `operators`. */
 static struct formula_value read_row(struct reader *r, const char *signs,
                                      struct formula_value (*part)(struct reader *)) {
   struct formula_value v = part(r);
@@ -270,7 +270,7 @@ static struct formula_value read_sum(struct reader *r) {
   return read_row(r, "+-", read_product);
 }
 
-/* Less than 0, 0 or more: a against b; only of the same kind. */
+/* A three-way comparison of two values of the same kind. */
 static int order_of(struct formula_value a, struct formula_value b) {
   if (a.kind == FORMULA_NUMBER)
     return (a.number > b.number) - (a.number < b.number);
@@ -297,7 +297,8 @@ static struct formula_value read_comparison(struct reader *r) {
   return number_of(holds[which]);
 }
 
-/* One side that is known may decide: a false one of "and", a true one of "or". */
+/* Three-valued "and" (`deciding` is false) or "or" (true). One side that equals `deciding`
+ * gives the result, even if the other is unknown. */
 static struct formula_value joined(struct formula_value a, struct formula_value b,
                                    bool deciding) {
   bool known[] = {a.kind != FORMULA_UNKNOWN, b.kind != FORMULA_UNKNOWN};

@@ -1,4 +1,4 @@
-/* formula.h - small expressions over figures of runs.
+/* formula.h - small expressions over the measurements of benchmark runs.
  *
  *   formula = and {"||" and}      and = comparison {"&&" comparison}
  *   comparison = sum [("==" | "!=" | "<" | "<=" | ">" | ">=") sum]
@@ -6,12 +6,14 @@
  *   factor = number | "text" | name | ("-" | "!") factor | "(" formula ")"
  *          | ("min" | "max" | "median" | "base") "(" formula ")"
  *
- * A name is a figure, a label or a variable; what it means is asked of a scope. min, max
- * and median go over the repetitions of a run, base asks the baseline's run. What is not
- * known makes everything that needs it not known, also "!"; of "&&" and "||" one side may
- * decide. A condition that is not known in the end is false. The text is worked on directly:
- * formulas are a line long and evaluated a few thousand times, so a tree of them would only be
- * one more thing to explain.
+ * A name is a measurement, a label or a variable, and is looked up in a scope. min, max and
+ * median range over the repetitions of a run, and base evaluates in the baseline's scope.
+ *
+ * An unknown value makes every result that depends on it unknown, even under "!", unless the
+ * other side of "&&" or "||" decides. A condition that remains unknown is false.
+ *
+ * Formulas are evaluated straight from their text. They are one line long and evaluated a few
+ * thousand times, so a syntax tree would gain nothing.
  */
 #ifndef CAIRN_BENCH_FORMULA_H
 #define CAIRN_BENCH_FORMULA_H
@@ -25,31 +27,31 @@ enum formula_kind { FORMULA_UNKNOWN, FORMULA_NUMBER, FORMULA_TEXT };
 struct formula_value {
   enum formula_kind kind;
   double number;
-  const char *text; /* of FORMULA_TEXT: `length` bytes that the scope or the formula owns */
+  const char *text; /* for FORMULA_TEXT: `length` bytes owned by the scope or the formula */
   size_t length;
 };
 
 struct formula_scope {
   struct formula_value (*look)(const struct formula_scope *, const char *name, size_t length);
   const void *data;
-  uint32_t repeats;                 /* how many runs min, max and median go over */
-  uint32_t repeat;                  /* the one that a name outside of them means */
+  uint32_t repeats;                 /* the number of runs that min, max and median range over */
+  uint32_t repeat;                  /* the run that names refer to outside those functions */
   const struct formula_scope *base; /* NULL: there is no baseline */
 };
 
-/* More repetitions than this are not looked at. */
+/* Further repetitions are ignored. */
 #define FORMULA_MOST_REPEATS 1000u
 
 struct formula_value formula_evaluate(const char *text, const struct formula_scope *);
 bool formula_holds(const char *text, const struct formula_scope *);
 
-/* NULL if the text is a formula, else what is wrong, and at which byte of it. */
+/* Checks the syntax. Returns NULL, or a message with the error's byte offset in *at. */
 const char *formula_problem(const char *text, uint32_t *at);
 
-/* The length of the name that the text begins with; 0: none. */
+/* The length of the name at the start of the text; 0 if there is none. */
 size_t formula_name(const char *text);
 
-/* A text that may be a number. */
+/* The text as a number if it is one, and otherwise as a string that points into it. */
 struct formula_value formula_value_of(const char *text, size_t length);
 
 #endif

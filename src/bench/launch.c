@@ -1,11 +1,11 @@
-/* launch.c - one measured run: a process of its own, watched until it ends.
+/* launch.c - runs one child process under limits and measures it.
  *
- * The run leads a process group, so that compilers and shells that it starts end with
- * it, and so that a Ctrl-C at the terminal reaches us alone. Signals are blocked and taken
- * in a loop instead of being handled: there is then no moment at which a signal
- * could end us and leave a run alive. What is measured comes from wait4(): the
- * kernel's own sums over the process and those that it waited for. (Its peak is
- * never less than our own, as a new program inherits that figure; ours is a few MiB.)
+ * The child leads its own process group, so the compilers and shells that it starts end with
+ * it, and Ctrl-C at the terminal reaches only the parent. Signals are blocked and polled rather
+ * than handled, so none can end the parent and leave a child running.
+ *
+ * The measurements come from wait4() and cover the child and the processes it waited for. The
+ * peak is never below the parent's own few MiB, which the child inherits.
  */
 #include "bench/launch.h"
 
@@ -21,7 +21,7 @@
 #include <time.h>
 #include <unistd.h>
 
-/* Between the request to end and the end by force. */
+/* Seconds between SIGTERM and SIGKILL. */
 #define LAUNCH_GRACE 2.0
 
 static void signals_to_hold(sigset_t *set) {
@@ -51,7 +51,7 @@ static void replace(int fd, const char *path, int flags) {
     _exit(127);
 }
 
-/* In the child, up to the new program. */
+/* Sets up the child and executes the program. If that fails, writes errno to `report`. */
 static void become(const struct launch *l, pid_t parent, int report) {
   sigset_t none;
   setpgid(0, 0);
@@ -78,8 +78,8 @@ static void become(const struct launch *l, pid_t parent, int report) {
   _exit(127);
 }
 
-/* The process, or -1 with errno set, also if the program could not be started: a pipe
- * that closes when it starts carries the reason. */
+/* Starts the child and returns its pid, or -1 with errno set. A failure of exec is detected
+ * too, through a close-on-exec pipe. */
 static pid_t start(const struct launch *l) {
   int report[2], why = 0;
   if (pipe2(report, O_CLOEXEC) != 0)
@@ -107,7 +107,7 @@ static bool has_ended(pid_t pid) {
          info.si_pid == pid;
 }
 
-/* A moment's sleep, or until a child ends; true if we are asked to stop. */
+/* Sleeps for 0.1 s or until a child ends. True if a stop signal is pending. */
 static bool rest(void) {
   sigset_t child;
   sigemptyset(&child);
@@ -117,7 +117,7 @@ static bool rest(void) {
   return launch_asked_to_stop();
 }
 
-/* Waits for the end, and sees to it. */
+/* Waits until the child ends, enforcing the time limit and stop signals. Does not reap it. */
 static enum launch_end watch(const struct launch *l, pid_t pid, double begin) {
   enum launch_end end = LAUNCH_EXITED;
   double asked = 0;
@@ -154,7 +154,7 @@ struct launch_result launch_run(const struct launch *l) {
     return (struct launch_result){.end = LAUNCH_NOT_STARTED, .status = errno};
   result.end = watch(l, pid, begin);
   result.wall = clock_now() - begin;
-  kill(-pid, SIGKILL); /* what it left alive; its own number is not yet free */
+  kill(-pid, SIGKILL); /* kills leftovers; safe, since the unreaped pid cannot be reused */
   while (wait4(pid, &status, 0, &used) < 0 && errno == EINTR)
     ;
   result.cpu = seconds_of(used.ru_utime) + seconds_of(used.ru_stime);

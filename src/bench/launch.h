@@ -1,4 +1,4 @@
-/* launch.h - one measured run: a process of its own, watched until it ends. */
+/* launch.h - runs one child process under limits and measures it. */
 #ifndef CAIRN_BENCH_LAUNCH_H
 #define CAIRN_BENCH_LAUNCH_H
 
@@ -7,35 +7,35 @@
 
 struct launch {
   char *const *argv;
-  char *const *environment; /* NAME, VALUE, NAME, VALUE, …, NULL: added to what is there */
-  const char *folder;       /* where it runs */
-  const char *out, *err;    /* files for what it prints */
-  double seconds;           /* on the clock; 0: no limit */
-  uint64_t memory;          /* of address space, in bytes; 0: no limit */
-  void (*tick)(void *, double seconds); /* called some times a second, or NULL */
+  char *const *environment; /* NAME, VALUE, NAME, VALUE, …, NULL: added to the inherited ones */
+  const char *folder;       /* its working directory */
+  const char *out, *err;    /* files for its standard output and error */
+  double seconds;           /* wall-clock limit; 0: none */
+  uint64_t memory;          /* address space limit in bytes; 0: none */
+  void (*tick)(void *, double seconds); /* called several times per second, or NULL */
   void *data;
 };
 
 enum launch_end {
-  LAUNCH_EXITED,      /* `status` is what it ended with */
+  LAUNCH_EXITED,      /* `status` is the exit status */
   LAUNCH_SIGNALLED,   /* `status` is the signal */
-  LAUNCH_TIME,        /* stopped at the limit */
-  LAUNCH_INTERRUPTED, /* we were asked to stop, and so was it */
+  LAUNCH_TIME,        /* stopped at the time limit */
+  LAUNCH_INTERRUPTED, /* this process got a stop signal and killed the child */
   LAUNCH_NOT_STARTED  /* `status` is errno */
 };
 
 struct launch_result {
   enum launch_end end;
   int status;
-  double wall, cpu; /* seconds; cpu: user and system, processes it waited for included */
-  uint64_t peak;    /* largest resident set among these, in bytes */
+  double wall, cpu; /* seconds; cpu is user plus system, including children it waited for */
+  uint64_t peak;    /* the largest resident set of any of those processes, in bytes */
 };
 
-/* Blocks the signals that ask to stop, so that launch_run() can take them when it has
- * ended its run. Due once before; nothing undoes it but the end of the process. */
+/* Blocks the stop signals (SIGINT, SIGTERM, SIGHUP) and SIGCHLD for the rest of the process, so
+ * that launch_run() can end its child first. Call it once, before launch_run(). */
 void launch_hold_signals(void);
 
-/* True if one of them waits, or came during a run. */
+/* True if a stop signal is pending. */
 bool launch_asked_to_stop(void);
 
 struct launch_result launch_run(const struct launch *);

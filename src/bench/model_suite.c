@@ -1,5 +1,5 @@
-/* model_suite.c - see model_suite.h. The text of a suite is made, so that there is one way to
- * read and to run what is measured, and so that --list shows what it comes to. */
+/* model_suite.c - turns the command line into the text of a suite. That leaves a single code
+ * path for parsing and running benchmarks, and lets --list show the resulting rows. */
 #include "bench/model_suite.h"
 #include "driver/methods/methods.h"
 #include "options/shell_quote.h"
@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-/* What varies: an option of `bench` with a list, and the one of `check` that gets each. */
+/* The list options of `bench`, each with the option of `check` that gets its values. */
 static const struct varied {
   enum option list;
   const char *name;
@@ -31,8 +31,8 @@ enum option direct_option(const struct options *o) {
   return OPTIONS;
 }
 
-/* The length of the first value of a list: what begins with a digit after a comma is a part of
- * it, as in alt:2,3. Reductions go together, so each time that the option is given is one. */
+/* The length of the first value in a list. A comma followed by a digit belongs to the value, as
+ * in alt:2,3. Reductions combine, so each --reduce option is a single value. */
 static size_t value_length(const struct varied *v, const char *text) {
   size_t n = v->list == OPTION_REDUCTIONS ? strlen(text) : strcspn(text, ",");
   while (text[n] == ',' && text[n + 1] >= '0' && text[n + 1] <= '9')
@@ -55,7 +55,7 @@ static void add_values(struct text *text, const struct options *o, const struct 
   text_printf(text, "\n");
 }
 
-/* A line for the runs, of which there is one for each combination of values. */
+/* Adds the `run` line, which expands to one run for each combination of values. */
 static void add_runs(struct text *text, const struct options *o) {
   const char *blank = "";
   text_printf(text, "run\t");
@@ -84,7 +84,8 @@ static void add_model(struct text *text, struct arena *arena, const struct optio
   text_printf(text, "\n");
 }
 
-/* What `check` says against a value alone. What does not go together is for its row to say. */
+/* The error that `check` gives for one of the values alone, or NULL. Forbidden combinations are
+ * reported later, by their rows. */
 static const char *wrong_value(struct arena *arena, const struct options *o,
                                const struct varied *v) {
   uint32_t cursor = 0;

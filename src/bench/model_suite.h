@@ -1,4 +1,5 @@
-/* model_suite.h - a bench without a suite file: models and methods from the command line. */
+/* model_suite.h - a benchmark without a suite file: models and methods from the command
+ * line. */
 #ifndef CAIRN_BENCH_MODEL_SUITE_H
 #define CAIRN_BENCH_MODEL_SUITE_H
 
@@ -6,14 +7,14 @@
 
 #include "base/source.h"
 
-/* Whether the operands are models; else the only one is a suite. */
+/* True if the operands are models. Otherwise the only operand is a suite. */
 bool direct_asked(const struct options *);
 
-/* The suite that stands for the command line: every model with every store, order and reduction
- * that was named. NULL, and a sentence, if an option or a name does not fit. */
+/* Generates the text of a suite that runs every model with every store, order and reduction
+ * given. Returns NULL, with a message in *why, if an option or a name is invalid. */
 const struct source *direct_suite(struct arena *, const struct options *, const char **why);
 
-/* An option that needs models in place of the suite; OPTIONS: none was given. */
+/* A given option that is valid only with models, not with a suite; OPTIONS if there is none. */
 enum option direct_option(const struct options *);
 
 #endif

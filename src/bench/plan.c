@@ -1,7 +1,7 @@
-/* plan.c - the rows of a suite: every model with every run, variables filled in.
+/* plan.c - the rows of a suite: every model with every run, with variables expanded.
  *
- * `each` variables multiply those lines that mention them: a run is made once for
- * every combination of values of the variables that it or its model mention.
+ * A run is repeated for every combination of values of the `each` variables that it or its
+ * model mentions.
  */
 #include "bench/plan.h"
 
@@ -12,13 +12,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define PLAN_MOST_EACH  16u /* variables that one row depends on */
-#define PLAN_MOST_DEPTH 16u /* variables within values of variables */
+#define PLAN_MOST_EACH  16u /* `each` variables in one row */
+#define PLAN_MOST_DEPTH 16u /* nesting of variables in the values of variables */
 #define PLAN_MOST_ROWS  100000u
 
-struct choice { /* of an `each` line */
+struct choice { /* the current value of an `each` line */
   const struct suite_line *line;
-  uint32_t value; /* the cell */
+  uint32_t value; /* index of its cell */
 };
 
 struct planner {
@@ -28,8 +28,8 @@ struct planner {
   const struct suite_line *model, *run;
   struct choice choice[PLAN_MOST_EACH];
   uint32_t n_choices;
-  struct span at; /* the cell that is being filled in */
-  bool labels;    /* `each` variables stand for their labels, not for their values */
+  struct span at; /* the cell being expanded, for errors */
+  bool labels;    /* `each` variables expand to their labels instead of their values */
   uint32_t depth;
 };
 
@@ -62,7 +62,8 @@ static const char *label_text(const struct suite_line *line, const char *name, s
   return NULL;
 }
 
-/* As it was written, not yet filled in; NULL: there is none. */
+/* The unexpanded value of a variable, or NULL. Searches `each` variables, labels, `let`
+ * variables and the environment, in that order. */
 static const char *raw_value(struct planner *p, const char *name, size_t length) {
   for (uint32_t i = 0; i < p->n_choices; i++)
     if (same(p->choice[i].line->cells.at[0].text, name, length))
@@ -87,7 +88,7 @@ static struct formula_value look(const struct formula_scope *scope, const char *
   return formula_value_of(value, strlen(value));
 }
 
-/* What is between the braces: NAME, NAME:-DEFAULT or a formula. */
+/* Evaluates the inside of ${…}: NAME, NAME:-DEFAULT or a formula. */
 static const char *value_of(struct planner *p, const char *inside) {
   size_t n = formula_name(inside);
   const char *raw = n > 0 ? raw_value(p, inside, n) : NULL;
@@ -108,7 +109,7 @@ static const char *value_of(struct planner *p, const char *inside) {
   return "";
 }
 
-/* The closing brace of the one at `open`, or NULL. */
+/* The brace that matches the one at `open`, or NULL. */
 static const char *closing(const char *open) {
   int depth = 0;
   for (const char *c = open; *c != '\0'; c++) {
@@ -165,7 +166,7 @@ static const char *fill_name(struct planner *p, const struct suite_cell *cell) {
   return name;
 }
 
-/* ---- what a line mentions ---- */
+/* ---- combinations ---- */
 
 static bool mentions(const char *text, const char *name) {
   for (const char *c = strstr(text, "${"); c != NULL; c = strstr(c + 1, "${"))
@@ -204,7 +205,7 @@ static void find_choices(struct planner *p) {
   }
 }
 
-/* The next combination, the last variable first. */
+/* Advances to the next combination, varying the last variable fastest. False after the last. */
 static bool next_choice(struct planner *p) {
   for (uint32_t i = p->n_choices; i-- > 0;) {
     if (++p->choice[i].value < p->choice[i].line->cells.n)
@@ -230,7 +231,7 @@ static void add_labels(struct planner *p, struct plan_row *row, const struct sui
   }
 }
 
-/* The word that begins at *at, without its quotes; NULL: there is none. */
+/* Reads the next word at *at and removes its quotes. NULL if there is none. */
 static char *next_word(struct planner *p, const char **at) {
   const char *c = *at + strspn(*at, " ");
   char *word = arena_text(p->arena, c, strlen(c)), *to = word, quote = '\0';
@@ -269,7 +270,7 @@ static void make_argv(struct planner *p, struct plan_row *row) {
   row->argv = words.at;
 }
 
-/* The shell sees every variable of the row, and the model. */
+/* Exports the row's `each` variables and labels to the shell. `model` is the model's path. */
 static void make_environment(struct planner *p, struct plan_row *row) {
   struct {
     char **at;
@@ -296,8 +297,8 @@ static void make_environment(struct planner *p, struct plan_row *row) {
   row->environment = pairs.at;
 }
 
-/* Text between blanks of `let` variables is filled in here, as the shell does not know
- * them; what it knows by itself is left to it. */
+/* Expands the `let` variables in a shell command, since they are not in its environment. All
+ * other variables are left to the shell. */
 static const char *fill_lets(struct planner *p, const struct suite_cell *cell) {
   const struct suite *s = p->plan->suite;
   const char *text = strcmp(cell->text, "-") == 0 ? "" : cell->text;

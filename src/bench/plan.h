@@ -1,4 +1,4 @@
-/* plan.h - the rows of a suite: every model with every run, variables filled in. */
+/* plan.h - the rows of a suite: every model with every run, with variables expanded. */
 #ifndef CAIRN_BENCH_PLAN_H
 #define CAIRN_BENCH_PLAN_H
 
@@ -9,16 +9,16 @@ struct plan_label {
 };
 
 struct plan_row {
-  const char *key;               /* MODEL/RUN, unlike those of the other rows */
+  const char *key;               /* MODEL/RUN; unique */
   const char *model;             /* absolute path of the model's file */
   const struct suite_line *line; /* its `run` or `tool` */
   struct {
     struct plan_label *at;
     uint32_t n, capacity;
   } labels;                    /* `model` and `run` are the first two */
-  char **argv;                 /* of `run`: what follows "check"; NULL-terminated */
-  const char *build, *command; /* of `tool`: lines for the shell; build "": none */
-  char **environment;          /* of `tool`: NAME, VALUE, …, NULL */
+  char **argv;                 /* for `run`: the arguments after "check", NULL-terminated */
+  const char *build, *command; /* for `tool`: shell commands; `build` may be "" */
+  char **environment;          /* for `tool`: NAME, VALUE, …, NULL */
 };
 
 struct plan {
@@ -29,11 +29,12 @@ struct plan {
   } rows;
 };
 
-/* Mistakes go to diag; if there are some already, there are no rows. `only`: patterns (fnmatch)
- * for keys, n of them; 0: all rows. */
+/* Makes the rows whose keys match one of the fnmatch() patterns in `only`, or all if n_only is
+ * 0. Errors go to the diag. If it already has some, the plan has no rows. */
 struct plan *plan_make(struct arena *, struct diag *, const struct suite *,
                        const char *const *only, uint32_t n_only);
 
+/* The value of the row's label with this name, or NULL. */
 const char *plan_label(const struct plan_row *, const char *name, size_t length);
 
 #endif

@@ -1,4 +1,4 @@
-/* results.c - the file of runs that have ended: one line of JSON for each. */
+/* results.c - the results file: one line of JSON for each finished run. */
 #include "bench/results.h"
 
 #include "report/json.h"
@@ -116,7 +116,7 @@ struct formula_value results_field(const struct results_run *run, const char *na
 
 /* ---- writing ---- */
 
-/* A line that was cut off gets its end, so that the next one is a line of its own. */
+/* Terminates a truncated last line, so that the next one starts on its own line. */
 static bool end_last_line(FILE *file) {
   if (fseek(file, -1, SEEK_END) != 0)
     return true;
@@ -138,7 +138,7 @@ enum results_answer results_append(const char *path, bool fresh, FILE **file) {
   return why == EWOULDBLOCK ? RESULTS_IN_USE : RESULTS_FAILED;
 }
 
-/* All but the figures, which are there as text already. */
+/* Writes everything but the statistics, which are already JSON text. */
 static void write_head(FILE *out, const struct results_line *l) {
   struct json json;
   char fingerprint[20], date[32] = "";
@@ -165,7 +165,7 @@ static void write_head(FILE *out, const struct results_line *l) {
   json_close_object(&json);
 }
 
-/* Line breaks and indentation between values are left out; a text has none. */
+/* Copies JSON onto one line, dropping the spaces and newlines outside strings. */
 static void write_flat(FILE *out, const char *json) {
   bool quoted = false;
   for (const char *c = json; *c != '\0'; c++) {

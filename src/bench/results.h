@@ -1,8 +1,8 @@
-/* results.h - the file of runs that have ended: one line of JSON for each.
+/* results.h - the results file: one line of JSON for each finished run.
  *
- * A line is written when its run ends, so whatever ends the suite, what was measured
- * stays. A run is not repeated if a line has its key, its repetition and its fingerprint,
- * a hash of everything that the run depends on.
+ * A line is written as soon as its run ends, so measurements survive an interrupted suite. A
+ * run is skipped if some line has its key, repetition and fingerprint, which is a hash of
+ * everything that the run depends on.
  */
 #ifndef CAIRN_BENCH_RESULTS_H
 #define CAIRN_BENCH_RESULTS_H
@@ -22,11 +22,12 @@ struct results_run {
   const char *key;
   uint32_t repeat; /* from 0 */
   uint64_t fingerprint;
-  bool good; /* it ended as a run should, so its figures count */
+  bool good; /* it ended properly, so its measurements count */
   struct {
     struct results_field *at;
     uint32_t n, capacity;
-  } fields; /* `end`, `status`, `wall`, `cpu`, `peak`, `load`, `message`, and its own figures */
+    /* `end`, `status`, `wall`, `cpu`, `peak`, `load`, `message`, and the run's statistics */
+  } fields;
 };
 
 struct results {
@@ -34,15 +35,14 @@ struct results {
     struct results_run *at;
     uint32_t n, capacity;
   } runs;
-  uint32_t damaged; /* lines that are no JSON: the end of a write that was cut off */
+  uint32_t damaged; /* lines that cannot be parsed, left by interrupted writes */
 };
 
-/* NULL with errno set if the file cannot be read. No file is an empty one. Without
- * `fields` only what distinguishes runs is kept. */
+/* Reads the file; a missing one counts as empty. Returns NULL, with errno set, if it cannot be
+ * read. Without `fields`, the measurements are not kept. */
 struct results *results_read(struct arena *, const char *path, bool fields);
 
-/* The last run with this key and repetition, and if `fingerprint` is not 0 with it; NULL: none.
- */
+/* The last run with this key, repetition and fingerprint (0 matches any), or NULL. */
 const struct results_run *results_find(const struct results *, const char *key, uint32_t repeat,
                                        uint64_t fingerprint);
 
@@ -56,12 +56,13 @@ struct results_line {
   struct launch_result how;
   double load;
   const char *message; /* NULL: none */
-  const char *figures; /* a JSON object */
+  const char *figures; /* the run's statistics as a JSON object */
 };
 
 enum results_answer { RESULTS_FINE, RESULTS_IN_USE, RESULTS_FAILED };
 
-/* Opens the file for further lines, emptied if `fresh`. Only one suite may at a time. */
+/* Opens and locks the file for appending, and empties it if `fresh`. RESULTS_IN_USE if another
+ * suite holds the lock. */
 enum results_answer results_append(const char *path, bool fresh, FILE **);
 /* False, with errno set, if the line could not be written. */
 bool results_write(FILE *, const struct results_line *);

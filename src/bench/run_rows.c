@@ -1,8 +1,8 @@
-/* run_rows.c - doing the runs of a plan that are not done yet.
+/* run_rows.c - executes the runs of a plan that have no result yet.
  *
- * Everything that runs leave is in one temporary folder: what was built, a
- * verifier's files, trails. Our own memory is kept small meanwhile (results are read
- * again for the tables), since a started process inherits our peak as its least one.
+ * Runs leave their files (builds, verifiers, trails) in one temporary directory. A child
+ * inherits the parent's peak memory, so measurements are not kept here but reread for the
+ * tables.
  */
 #include "bench/run_rows.h"
 
@@ -19,13 +19,13 @@
 #include <xxhash.h>
 
 #define WORK_PROGRAM "/proc/self/exe"
-#define WORK_OUTPUT  ((size_t)64 << 20) /* more of what a run prints is not read */
+#define WORK_OUTPUT  ((size_t)64 << 20) /* bytes of a run's output that are read */
 
 enum build_state { BUILD_DUE, BUILD_DONE, BUILD_FAILED };
 
 struct worker {
   const struct work *work;
-  struct arena *arena; /* for all of it */
+  struct arena *arena; /* for the whole job */
   const struct results *done;
   FILE *file;
   char folder[256], program[4096];
@@ -40,7 +40,7 @@ struct worker {
 
 /* ---- files ---- */
 
-/* The contents, NUL-terminated, to be freed; NULL if it cannot be read. */
+/* The NUL-terminated contents, which the caller frees; NULL if the file cannot be read. */
 static char *read_whole(const char *path, size_t *length) {
   FILE *file = fopen(path, "r");
   struct stat info;
@@ -89,7 +89,7 @@ static void hash_text(XXH3_state_t *state, const char *text) {
     XXH3_64bits_update(state, text, strlen(text) + 1);
 }
 
-/* Everything that a run depends on; 0: its model cannot be read. */
+/* A hash of everything that a run depends on; 0 if its model cannot be read. */
 static uint64_t fingerprint_of(struct worker *w, const struct plan_row *row) {
   const struct suite *suite = w->work->plan->suite;
   XXH3_state_t *state = XXH3_createState();
@@ -147,7 +147,7 @@ static void complain(struct worker *w, const char *what, const char *detail) {
   fputc('\n', stderr);
 }
 
-/* The last line of a file that says something, cut; "" if there is none. */
+/* Copies the last nonblank line of a file, cut to fit; "" if there is none. */
 static void last_line(const char *path, char *to, size_t room) {
   size_t length;
   char *text = read_whole(path, &length);
@@ -161,9 +161,9 @@ static void last_line(const char *path, char *to, size_t room) {
   free(text);
 }
 
-/* ---- figures ---- */
+/* ---- measurements of other tools ---- */
 
-struct found { /* what a figure's formula may name: `value`, and the row's labels */
+struct found { /* the scope of a `figure` line's formula: `value` and the row's labels */
   const struct plan_row *row;
   double value;
 };
@@ -179,7 +179,7 @@ static struct formula_value look_found(const struct formula_scope *scope, const 
   return formula_value_of(label, strlen(label));
 }
 
-/* The number that the pattern finds in the text; false: none. */
+/* Applies a `figure` line to a tool's output. False if it yields no number. */
 static bool find_figure(const struct worker *w, const struct suite_line *line, const char *text,
                         double *number) {
   regex_t regex;
@@ -200,7 +200,7 @@ static bool find_figure(const struct worker *w, const struct suite_line *line, c
   return v.kind == FORMULA_NUMBER;
 }
 
-/* What the output of a tool says, as JSON; to be freed. */
+/* The measurements in a tool's output, as JSON that the caller frees. */
 static char *figures_of_tool(const struct worker *w, const char *path) {
   size_t length, size = 0;
   char *text = read_whole(path, &length), *json = NULL;
@@ -261,7 +261,7 @@ static struct launch_result launch_cairn(struct worker *w, const struct plan_row
   char **argv = ARENA_ARRAY(w->arena, n + 7, char *);
   argv[at++] = w->program;
   argv[at++] = "check";
-  bool plans = false; /* a row measures the methods that it names, or the plain search */
+  bool plans = false; /* a row measures the methods it names, not the automatic plan */
   for (uint32_t i = 0; i < n; argv[at++] = row->argv[i++])
     plans |= strcmp(row->argv[i], "--plan") == 0 || strncmp(row->argv[i], "--plan=", 7) == 0;
   if (!plans)
@@ -296,7 +296,7 @@ static void describe(const struct worker *w, const struct launch_result *how, ch
   }
 }
 
-/* Builds what the row needs, once. False: it failed, or we are asked to stop. */
+/* Runs the row's build command, once. False if it failed or was interrupted. */
 static bool build(struct worker *w, const struct plan_row *row, struct paths *p) {
   uint8_t *state = &w->built[row - w->work->plan->rows.at];
   if (*state == BUILD_DUE && row->line->kind == SUITE_TOOL && row->build[0] != '\0') {
@@ -316,7 +316,7 @@ static bool build(struct worker *w, const struct plan_row *row, struct paths *p)
   return *state == BUILD_DONE;
 }
 
-/* Of cairn 1 and 3 are answers; 2 means that there was no search. */
+/* Cairn's exit statuses 1 and 3 are verdicts; 2 means that there was no search. */
 static bool is_good(const struct plan_row *row, const struct launch_result *how) {
   if (how->end != LAUNCH_EXITED)
     return false;
@@ -360,7 +360,7 @@ static enum work_end record(struct worker *w, const struct plan_row *row, struct
   return WORK_STOPPED;
 }
 
-/* The program's own refusal of what does not go together needs no run. */
+/* True if `check` would refuse the row's combination of methods, so that it need not be run. */
 static bool is_refused(struct worker *w, const struct plan_row *row) {
   uint32_t n = 0;
   if (row->line->kind != SUITE_RUN)
@@ -398,7 +398,7 @@ static enum work_end run_row(struct worker *w, const struct plan_row *row) {
   return record(w, row, &p, &how, load);
 }
 
-/* ---- all of them ---- */
+/* ---- all runs ---- */
 
 static bool is_done(const struct worker *w, uint32_t i, uint32_t repeat) {
   return w->fingerprint[i] == 0 || results_find(w->done, w->work->plan->rows.at[i].key, repeat,
@@ -433,7 +433,7 @@ static bool make_folder(struct worker *w) {
   return false;
 }
 
-/* The program that runs is the one to be measured, wherever it is. */
+/* Finds and hashes the running executable, which is the one to be measured. */
 static bool find_program(struct worker *w) {
   ssize_t n = readlink(WORK_PROGRAM, w->program, sizeof w->program - 1);
   XXH3_state_t *state = n > 0 ? XXH3_createState() : NULL;

@@ -1,4 +1,4 @@
-/* run_rows.h - doing the runs of a plan that are not done yet. */
+/* run_rows.h - executes the runs of a plan that have no result yet. */
 #ifndef CAIRN_BENCH_RUN_ROWS_H
 #define CAIRN_BENCH_RUN_ROWS_H
 
@@ -9,7 +9,7 @@
 struct work {
   const struct plan *plan;
   struct budget *budget;
-  const char *results; /* the file */
+  const char *results; /* path of the results file */
   uint32_t repeat;     /* runs of each row */
   bool fresh;
   bool terminal; /* progress may be shown on standard error */
@@ -17,13 +17,13 @@ struct work {
 
 enum work_end {
   WORK_DONE,
-  WORK_FAILED, /* all is done, but a run failed; it was named on standard error */
+  WORK_FAILED, /* finished, but some run failed and was reported on standard error */
   WORK_INTERRUPTED,
   WORK_STOPPED /* the results cannot be written; the reason was printed */
 };
 
-/* The first runs of all rows come first, then the second ones, so that the runs of a row
- * do not all meet the same disturbance. */
+/* Repetitions are interleaved: every row runs once before any runs again, so that one
+ * disturbance does not affect all runs of a row. */
 enum work_end work_do(const struct work *);
 
 #endif

@@ -1,7 +1,7 @@
-/* show.c - tables and charts of what a suite's runs gave.
+/* show.c - tables and charts of a suite's results.
  *
- * Everything shown is a formula over the figures of one row. A table groups rows into
- * cells by labels, and shows of each cell its best row that satisfies a condition.
+ * Every value shown is a formula over the measurements of one row. A table groups rows into
+ * cells by their labels, and each cell shows the best of its rows that satisfy a condition.
  */
 #include "bench/show.h"
 
@@ -13,9 +13,10 @@
 struct entry { /* a row and its runs */
   const struct show *show;
   const struct plan_row *row;
-  const struct results_run **run; /* the good ones */
+  const struct results_run **run; /* those that ended properly */
   uint32_t n, fastest;
-  const struct results_run *last; /* of all, good or not; NULL: none */
+  /* the first failed run, or else the last one; NULL if none ran */
+  const struct results_run *last;
   const struct entry *base;
 };
 
@@ -32,7 +33,7 @@ struct texts {
   uint32_t n, capacity;
 };
 
-/* ---- what names mean ---- */
+/* ---- name lookup ---- */
 
 static struct formula_value look(const struct formula_scope *scope, const char *name,
                                  size_t length) {
@@ -86,8 +87,7 @@ static void fill_entry(struct show *s, const struct results *results, struct ent
       e->fastest = i;
 }
 
-/* The baseline's row of the same model, all labels but those of the run alike as far as
- * both have them: a grid may have one baseline per setting. */
+/* True if `base` is the row of the run `name` for the same model as `row`. */
 static bool is_base_of(const struct plan_row *base, const struct plan_row *row,
                        const char *name) {
   return strcmp(plan_label(base, "run", 3), name) == 0 &&
@@ -117,7 +117,7 @@ uint32_t show_lacking(const struct show *s) {
   return n;
 }
 
-/* What a row's runs came to, for people. */
+/* The text of the column "end": the verdict, or why there is none. */
 static const char *ending_of(const struct entry *e) {
   struct arena *arena = e->show->arena;
   if (e->last == NULL)
@@ -146,7 +146,7 @@ static void put_value(struct table *table, struct arena *arena, struct formula_v
     table_unknown(table);
 }
 
-/* One line per row of the suite, with what is of interest everywhere. */
+/* The default table: one line per row, with the common measurements. */
 static void show_everything(const struct show *s, enum table_format format, FILE *out) {
   static const char *const column[][2] = {
       {"states", "states.stored"}, {"events", "events"},
@@ -172,7 +172,7 @@ static void show_everything(const struct show *s, enum table_format format, FILE
   table_write(table, format, out);
 }
 
-/* The labels of an entry by the names of a comma list, joined. */
+/* Joins the values of the labels that the comma-separated list `names` selects. */
 static const char *tuple_of(const struct entry *e, const char *names, const char *between) {
   const char *tuple = "";
   for (const char *at = names; *at != '\0';) {
@@ -195,9 +195,9 @@ static void add_once(struct arena *arena, struct texts *texts, const char *text)
 struct grid { /* a `table` line */
   const struct show *s;
   const char *rows, *columns, *best, *condition;
-  struct texts row, column; /* what is at the edges */
+  struct texts row, column; /* the row and column headings */
   struct texts label, show;
-  const struct entry **cell; /* the best of each; NULL: none */
+  const struct entry **cell; /* the best entry of each cell, or NULL */
 };
 
 static bool better(const struct entry *a, const struct entry *b, const char *best) {
@@ -214,7 +214,7 @@ static uint32_t index_of(const struct texts *texts, const char *text) {
   return i;
 }
 
-/* Rows without a result take part in the edges, so that a gap is seen. */
+/* Rows without a result still get headings, so that gaps are visible. */
 static void fill_grid(struct grid *g) {
   const struct show *s = g->s;
   struct arena *arena = s->arena;
@@ -381,7 +381,7 @@ enum chart_answer show_charts(const struct show *s, FILE *out) {
   return chart_write(&plot, 1, s->relative, out);
 }
 
-/* ---- what must hold ---- */
+/* ---- expectations ---- */
 
 uint32_t show_differences(const struct show *s) {
   const struct suite *suite = s->plan->suite;

@@ -1,4 +1,4 @@
-/* show.h - tables and charts of what a suite's runs gave. */
+/* show.h - tables and charts of a suite's results. */
 #ifndef CAIRN_BENCH_SHOW_H
 #define CAIRN_BENCH_SHOW_H
 
@@ -9,20 +9,22 @@
 
 struct show;
 
-/* `baseline`: the name of a run, or NULL. Both others must outlive it. */
+/* `baseline` is the name of a run, or NULL. The plan and the results must outlive the
+ * result. */
 struct show *show_open(struct arena *, const struct plan *, const struct results *,
                        uint32_t repeat, const char *baseline);
 
-/* All tables that the suite asks for, or one of everything. */
+/* Writes the suite's tables or, if it defines none, the default table with a line per row. */
 void show_tables(const struct show *, enum table_format, FILE *);
 
-/* All its charts, or one of time against memory relative to the baseline. */
+/* Draws the suite's charts or, if it defines none, one of time against memory. */
 enum chart_answer show_charts(const struct show *, FILE *);
 
-/* Names on standard error every row that breaks an `expect` of the suite; how many. */
+/* Reports on standard error each row that violates an `expect` line. Returns the number of
+ * violations. */
 uint32_t show_differences(const struct show *);
 
-/* Runs that have not ended as they should, or are missing. */
+/* The number of rows with failed or missing runs. */
 uint32_t show_lacking(const struct show *);
 
 #endif

@@ -1,4 +1,4 @@
-/* suite.c - a suite file: what is to be measured, as it is written. */
+/* suite.c - parsing a suite file, which says what to measure. */
 #include "bench/suite.h"
 
 #include "bench/formula.h"
@@ -11,8 +11,8 @@
 
 struct kind {
   const char *name;
-  uint32_t least, most; /* cells */
-  const char *keys;     /* those that labels may have; "*": any; NULL: no labels */
+  uint32_t least, most; /* number of cells */
+  const char *keys;     /* the permitted label keys; "*": any; NULL: no labels */
   const char *usage;
 };
 
@@ -89,7 +89,7 @@ static void check_pattern(struct parser *p, const struct suite_cell *cell) {
 
 /* ---- settings ---- */
 
-/* Digits, perhaps with a fraction, then perhaps K, M, G or T; 0: no such thing. */
+/* Parses a decimal number, with an optional K, M, G or T if `unit` is set. 0 if invalid. */
 static double amount(const char *text, bool unit) {
   static const char units[] = "KMGT";
   char *end;
@@ -154,7 +154,7 @@ static void check_labels(struct parser *p, const struct suite_line *line, struct
 static void check_line(struct parser *p, const struct suite_line *line, struct span whole) {
   const struct suite_cell *cell = line->cells.at;
   if (cell == NULL)
-    return; /* every kind has a cell, but no checker of code can know that */
+    return; /* every kind has a cell, but static analysers cannot tell */
   switch (line->kind) {
   case SUITE_SET:
     take_setting(p, cell, cell + 1);
@@ -178,7 +178,8 @@ static void check_line(struct parser *p, const struct suite_line *line, struct s
   }
 }
 
-/* KEY=VALUE with a key that the line can have. */
+/* Adds the cell as a label if it has the form KEY=VALUE and the line may have labels. An
+ * unknown key is an error. */
 static bool take_label(struct parser *p, struct suite_line *line, struct suite_cell cell) {
   size_t n = formula_name(cell.text);
   const char *allowed = kinds[line->kind].keys;
@@ -211,7 +212,7 @@ static bool find_kind(struct parser *p, struct suite_cell cell, enum suite_kind 
   return false;
 }
 
-/* The next cell of a line from `at` on, without blanks around it. */
+/* The cell that starts at `at`, without surrounding spaces. */
 static struct suite_cell next_cell(struct parser *p, const struct source *s, uint32_t at,
                                    uint32_t end) {
   const char *tab = memchr(s->text + at, '\t', end - at);
@@ -223,7 +224,7 @@ static struct suite_cell next_cell(struct parser *p, const struct source *s, uin
   return (struct suite_cell){arena_text(p->arena, s->text + at, stop - at), {s, at, stop}};
 }
 
-/* Several tabs in a row are one, so that columns can be lined up. */
+/* Consecutive tabs count as one, so that columns can be aligned. */
 static void parse_line(struct parser *p, const struct source *s, uint32_t at, uint32_t end) {
   struct suite_line line = {0};
   struct span whole = {s, at, end};

@@ -1,8 +1,8 @@
-/* suite.h - a suite file: what is to be measured, as it is written.
+/* suite.h - parsing a suite file, which says what to measure.
  *
- * Tab-separated cells; what a line means is said by its first cell. docs/reference/bench.md
- * describes the format. Here lines are cut, counted and checked by themselves; what the
- * variables in them stand for is a matter of plan.h.
+ * A line consists of tab-separated cells, and its first cell gives its kind.
+ * docs/reference/bench.md describes the format. This module splits lines and checks each on its
+ * own; plan.h expands the variables in them.
  */
 #ifndef CAIRN_BENCH_SUITE_H
 #define CAIRN_BENCH_SUITE_H
@@ -28,7 +28,7 @@ struct suite_cell {
   struct span span;
 };
 
-struct suite_label { /* of a cell KEY=VALUE */
+struct suite_label { /* a cell KEY=VALUE */
   const char *key, *value;
   struct span span; /* of the value */
 };
@@ -47,25 +47,25 @@ struct suite_line {
 
 struct suite {
   const char *path;
-  const char *folder; /* of the file, absolute: relative names start there */
+  const char *folder; /* the file's absolute directory, the base of relative paths */
   struct {
     struct suite_line *at;
     uint32_t n, capacity;
   } lines;
   uint32_t repeat; /* runs of each row */
-  double seconds;  /* limit of one run; 0: none */
-  uint64_t memory; /* the same, in bytes */
+  double seconds;  /* time limit of one run; 0: none */
+  uint64_t memory; /* memory limit of one run in bytes; 0: none */
   const char *baseline;
 };
 
-/* Mistakes go to diag; the suite is complete if there are none. */
+/* Errors go to the diag. The suite is complete if there are none. */
 struct suite *suite_parse(struct arena *, struct diag *, const struct source *,
                           const char *folder);
 
 /* The value of the label, or NULL. */
 const char *suite_label(const struct suite_line *, const char *key);
 
-/* Cuts "LABEL:=VALUE" in two; without the mark both are the whole. */
+/* Splits "LABEL:=VALUE". Without ":=", both parts are the whole text. */
 void suite_split(struct arena *, const char *text, const char **label, const char **value);
 
 #endif
