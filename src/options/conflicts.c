@@ -1,9 +1,7 @@
-/* conflicts.c - options that contradict each other, or of which one has no effect beside
- * another.
+/* conflicts.c - options that contradict each other or make each other ineffective.
  *
- * What a search makes of its options is judged by the rules of src/search/rules.h, and what a
- * language has a use for by driver/load/applicable.c; here is what the command line alone can
- * say.
+ * These checks need only the command line. search/rules.h checks combinations of methods, and
+ * driver/load/applicable.c checks whether an option applies to the model's language.
  */
 #include "options/options.h"
 
@@ -13,11 +11,11 @@
 
 /* ---- files ---- */
 
-/* What writes a file, by its name or to standard output. */
+/* The options that name an output file, or "-" for standard output. */
 static const enum option written[] = {OPTION_TRAIL, OPTION_JSON, OPTION_OUTPUT, OPTION_RESULTS,
                                       OPTION_CHART, OPTION_SVG,  OPTION_HTML,   OPTION_JUNIT};
 
-/* Two of them in one file. */
+/* No two outputs may name the same file. */
 static bool check_targets(struct options *o) {
   for (uint32_t i = 0; i < sizeof written / sizeof written[0]; i++)
     for (uint32_t k = i + 1; k < sizeof written / sizeof written[0]; k++)
@@ -28,7 +26,7 @@ static bool check_targets(struct options *o) {
   return true;
 }
 
-/* What is shown on standard output, where a file goes there already. */
+/* Options that print to standard output conflict with an output file that is sent there. */
 static bool check_stdout(struct options *o) {
   static const enum option file[] = {OPTION_JSON, OPTION_SVG, OPTION_HTML};
   const enum option shown[] = {OPTION_INTERACTIVE, OPTION_SEQUENCE, OPTION_STATS,
@@ -42,7 +40,8 @@ static bool check_stdout(struct options *o) {
   return true;
 }
 
-/* A file that is written, where another one is meant. */
+/* Outputs must not overwrite each other or the input, and standard input has only one
+ * reader. */
 static bool check_files(struct options *o) {
   if (options_to_stdout(o, OPTION_TRAIL))
     return options_wrong(
@@ -94,7 +93,7 @@ static bool check_values(struct options *o) {
   return true;
 }
 
-/* Errors are numbered within one whole, unreduced search. */
+/* Errors can be numbered only within one whole, unreduced search. */
 static bool check_numbering(struct options *o) {
   static const enum option other[] = {OPTION_CHECKPOINT, OPTION_RESUME, OPTION_RUNS,
                                       OPTION_QUERIES};

@@ -1,4 +1,4 @@
-/* errors.c - errors of the command line, where there is no model loaded. */
+/* errors.c - reporting errors when no model is loaded. */
 #include "options/errors.h"
 
 #include <stdarg.h>

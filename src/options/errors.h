@@ -1,15 +1,14 @@
-/* errors.h - errors of the command line, where there is no model loaded (else loaded_fail()).
- */
+/* errors.h - reporting errors when no model is loaded. Otherwise use loaded_fail(). */
 #ifndef CAIRN_OPTIONS_ERRORS_H
 #define CAIRN_OPTIONS_ERRORS_H
 
 #include <stdio.h>
 
-/* Prints a text; control bytes of file names and the like must not reach a terminal, and become
- * "?". */
+/* Prints text with control characters replaced by "?", so that a file name cannot disturb the
+ * terminal. */
 void fail_print_clean(FILE *, const char *text);
 
-/* Says "error: …" on standard error; returns the status. */
+/* Prints "error: …" on standard error and returns `status`. */
 int fail_with(int status, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
 #endif

@@ -1,5 +1,5 @@
-/* method_names.c - the values of those options that name methods, from the lists of their
- * kinds. */
+/* method_names.c - the values of options that name methods, taken from the lists of
+ * implementations. */
 #include "options/method_names.h"
 
 #include "search/forget/forget.h"
@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-/* As many numbers of a reduction are named one by one. */
+/* A reduction whose parameter has at most this many values is listed once for each. */
 enum { REDUCE_FEW = 4 };
 
 #define NAME_NONE "none"
@@ -78,13 +78,13 @@ static bool forget_value(uint32_t i, struct seams_value *v) {
     snprintf(v->argument, sizeof v->argument, "%s: %s, %u to %u", kind->argument,
              kind->argument_means, kind->least, kind->most);
   }
-  if (kind->traits & FORGET_CLASSES) /* goes by progress */
+  if (kind->traits & FORGET_CLASSES) /* needs a progress measure */
     snprintf(v->sample, sizeof v->sample, "%s --progress auto:3", kind->name);
   return true;
 }
 
-/* How many values a reduction has, but for forced ones: one for each number that it takes, if
- * they are few. */
+/* The number of unforced entries of a reduction: one per parameter value if there are few, and
+ * otherwise one. */
 static uint32_t reduce_numbers(const struct reduction_kind *kind) {
   uint32_t more = kind->most - kind->least;
   return more < REDUCE_FEW ? more + 1 : 1;
@@ -116,8 +116,8 @@ static void reduce_fill(const struct reduction_kind *kind, uint32_t number, bool
   snprintf(v->argument, sizeof v->argument, "N: %u to %u", kind->least, kind->most);
 }
 
-/* Two reductions, one of which chooses; the other one with each number that it may have then.
- */
+/* The i-th valid pair of a reduction that chooses a reduced set and one that can run with it,
+ * the latter with its smallest parameter. */
 static bool reduce_pair(uint32_t i, struct seams_value *v) {
   for (uint32_t c = 0; reduction_kinds[c] != NULL; c++)
     for (uint32_t k = 0; reduction_kinds[k] != NULL; k++) {
@@ -136,7 +136,8 @@ static bool reduce_pair(uint32_t i, struct seams_value *v) {
   return false;
 }
 
-/* Of each reduction its numbers, and each that may be forced. */
+/* Lists the built-in values, then each reduction with its parameters and forced forms, and then
+ * the pairs. */
 static bool reduce_value(uint32_t i, struct seams_value *v) {
   if (i == 0)
     return plain(v, NAME_NONE, "explore all transitions");
@@ -212,7 +213,7 @@ void seams_names(enum option option, char *text, size_t size) {
   size_t at = 0;
   *text = '\0';
   for (uint32_t i = 0; seams_value(option, i, &v); i++) {
-    if (strcmp(before, v.name) == 0) /* further forms of one name */
+    if (strcmp(before, v.name) == 0) /* another form of the same name */
       continue;
     int n = snprintf(text + at, size - at, "%s%s", at > 0 ? ", " : "", v.name);
     at += (size_t)n < size - at ? (size_t)n : size - at - 1;

@@ -1,9 +1,9 @@
-/* method_names.h - the values of those options that name methods, from the lists of their
- * kinds.
+/* method_names.h - the values of options that name methods, taken from the lists of
+ * implementations.
  *
- * Help, manual, completion, messages and docs/reference/combinations.md name orders, stores,
- * reductions and ways to forget through here, so that a method that is listed with its seam is
- * known everywhere.
+ * Help, the manual, completion, messages and docs/reference/combinations.md all get their
+ * orders, stores, reductions and forgetting methods from here. So a method appears everywhere
+ * once it is in the list of its interface.
  */
 #ifndef CAIRN_OPTIONS_METHOD_NAMES_H
 #define CAIRN_OPTIONS_METHOD_NAMES_H
@@ -12,17 +12,17 @@
 
 struct seams_value {
   const char *name;    /* "bbfs" */
-  char form[48];       /* as it is written: "bbfs:W", "compact[:N]" */
-  char word[32];       /* to complete: "bbfs:" where something must follow */
+  char form[48];       /* its syntax: "bbfs:W", "compact[:N]" */
+  char word[32];       /* for completion: "bbfs:" if an argument must follow */
   const char *summary; /* half a sentence */
-  char argument[96];   /* about what follows the name, or "" */
-  char sample[48];     /* an example for all, with the options that it needs */
+  char argument[96];   /* describes the argument, or "" */
+  char sample[48];     /* a working example, including any other options it needs */
 };
 
-/* The i-th value of an option; false: there are no more, or it names no methods. */
+/* Gets the i-th value of an option. False past the last, or if the option names no methods. */
 bool seams_value(enum option, uint32_t i, struct seams_value *);
 
-/* "bfs, dfs, …": the names, cut to `size`. */
+/* Writes the names as "bfs, dfs, …", cut to `size`. */
 void seams_names(enum option, char *text, size_t size);
 
 #endif

@@ -1,8 +1,8 @@
-/* options.c - parsing the command line by the table in options.def.
+/* options.c - parses the command line according to the table in options.def.
  *
- * Written by hand instead of with getopt, because the table has to say which
- * command takes which option, with ranges and choices, and because a wrong word
- * deserves a suggestion. Nothing is allocated: values point into argv.
+ * It does not use getopt, because the table also gives each option's commands, ranges and
+ * choices, and because unknown words get a suggestion. Nothing is allocated: values point into
+ * argv.
  */
 #include "options/options.h"
 #include "options/spin_words.h"
@@ -53,7 +53,7 @@ const struct command_entry *options_command(enum command command) {
   return &command_table[command];
 }
 
-/* ---- mistakes ---- */
+/* ---- errors ---- */
 
 /* Bytes that could disturb a terminal become "?". */
 bool options_wrong(struct options *o, const char *format, ...) {
@@ -85,7 +85,7 @@ static bool unknown_option(struct options *o, const char *name, int length) {
 
 /* ---- values ---- */
 
-/* Digits only; false also if the number does not fit. *end: after the digits. */
+/* Parses digits and sets *end after them. False if there are none or the number overflows. */
 static bool digits(const char *text, uint64_t *number, const char **end) {
   const char *c = text;
   uint64_t value = 0;
@@ -98,7 +98,7 @@ static bool digits(const char *text, uint64_t *number, const char **end) {
   return c != text;
 }
 
-/* Where the argument is "N|auto", auto is the number 0. */
+/* If the option's argument is "N|auto", "auto" gives 0. */
 static bool take_number(struct options *o, const struct option_entry *e, const char *text,
                         struct option_value *value) {
   const bool has_auto = strcmp(e->argument, "N|auto") == 0;
@@ -114,8 +114,7 @@ static bool take_number(struct options *o, const struct option_entry *e, const c
   return true;
 }
 
-/* Digits and perhaps a unit, before which there may be decimals; what is too large becomes
- * UINT64_MAX. */
+/* Parses a size with an optional unit; decimals need a unit. Saturates at UINT64_MAX. */
 static bool size_of(const char *text, uint64_t *size) {
   static const char units[] = "KMGT";
   const char *end;
@@ -153,7 +152,7 @@ static bool take_size(struct options *o, const struct option_entry *e, const cha
   return true;
 }
 
-/* NAME, NAME:NUMBER, NAME,SIZE or NAME:NUMBER,SIZE; or NAME:WORDS, which the method reads. */
+/* NAME, NAME:NUMBER, NAME,SIZE or NAME:NUMBER,SIZE; or NAME:WORDS, which the method parses. */
 static bool take_method(struct options *o, const struct option_entry *e, const char *text,
                         struct option_value *value) {
   const char *end = text + strcspn(text, ":,");
@@ -194,7 +193,7 @@ static bool take_seconds(struct options *o, const struct option_entry *e, const 
   return true;
 }
 
-/* The index of a word among choices parted by "|", or -1. */
+/* The index of a word among choices separated by "|", or -1. */
 static int choice_index(const char *choices, const char *word, size_t length) {
   int index = 0;
   for (const char *c = choices;; index++) {
@@ -207,7 +206,8 @@ static int choice_index(const char *choices, const char *word, size_t length) {
   }
 }
 
-/* The same of a word that begins with a number from 1 on, for which the choice has "2". */
+/* Like choice_index(), for a word that begins with a positive number. The table writes that
+ * number as "2". */
 static int choice_with_number(const char *choices, const char *word, size_t length,
                               uint64_t *number) {
   char with_two[32];
@@ -284,9 +284,9 @@ static bool take_value(struct options *o, enum option option, const char *text) 
   return false;
 }
 
-/* ---- words ---- */
+/* ---- arguments ---- */
 
-/* Two commands may have different options of one name: that of this command, or any. */
+/* Options of different commands may share a name. Prefers the one of this command. */
 static enum option find_option(enum command command, const char *name, size_t length) {
   enum option found = OPTIONS;
   for (uint32_t i = 0; i < OPTIONS; i++)
@@ -304,7 +304,7 @@ static enum option find_letter(char letter) {
   return OPTIONS;
 }
 
-/* One option at argv[*at]; moves *at on when it takes the next word as value. */
+/* Parses the option at argv[*at], and advances *at if the next argument is its value. */
 static bool take_option(struct options *o, int argc, char **argv, int *at) {
   const char *word = argv[*at];
   const char *equals = NULL;
@@ -369,7 +369,8 @@ static bool take_operand(struct options *o, const char *word) {
     return options_wrong(o, o->command == COMMAND_AUTOMATON
                                 ? "the formula is empty: write one such as '[] p'"
                                 : "a file name is empty");
-  /* Options and operands are not more than the words, and there is room for all of those. */
+  /* Options and operands together are at most argc, so the two ends of the buffer never
+   * meet. */
   if (o->n_operands < sizeof o->operand / sizeof *o->operand)
     o->operand[o->n_operands] = word;
   o->last_operand[-(ptrdiff_t)o->n_operands++].text = word;
@@ -380,7 +381,7 @@ const char *options_operand(const struct options *o, uint32_t i) {
   return o->last_operand[-(ptrdiff_t)i].text;
 }
 
-/* What was not given has its default where that is a choice or a number. */
+/* Fills in the defaults of choices, numbers and methods that were not given. */
 static void set_defaults(struct options *o) {
   for (uint32_t i = 0; i < OPTIONS; i++) {
     const struct option_entry *e = &option_table[i];
@@ -398,7 +399,7 @@ static void set_defaults(struct options *o) {
   }
 }
 
-/* ---- words ---- */
+/* ---- the command line ---- */
 
 static bool take_words(struct options *o, int argc, char **argv, int at) {
   bool only_operands = false, fine = true;
@@ -414,7 +415,7 @@ static bool take_words(struct options *o, int argc, char **argv, int at) {
   return fine;
 }
 
-/* The option that names methods and was given "help" for a name; OPTIONS: none. */
+/* The option that was given "help" in place of a method, or OPTIONS. */
 static enum option asked_about(const struct options *o) {
   for (uint32_t i = 0; i < o->n_given; i++) {
     const enum option option = o->given[i].option;

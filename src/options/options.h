@@ -1,8 +1,8 @@
-/* options.h - the command line, parsed.
+/* options.h - the parsed command line.
  *
- * Everything comes from options.def: see there for adding an option. A value
- * that is out of range, an option that the command has no use for, and a
- * missing operand are errors with one sentence; unknown names get a suggestion.
+ * Commands and options are defined in options.def; add new ones there. A value out of range, an
+ * option that the command does not take and a missing operand each give a one-sentence error.
+ * Unknown names get a suggestion.
  */
 #ifndef CAIRN_OPTIONS_OPTIONS_H
 #define CAIRN_OPTIONS_OPTIONS_H
@@ -49,7 +49,7 @@ enum options_property {
   OPTIONS_ONE_SAFE = 4,
   OPTIONS_ACCEPTANCE = 8,
   OPTIONS_PROGRESS = 16,
-  OPTIONS_BOUNDED = 32, /* `size`: by the least number given */
+  OPTIONS_BOUNDED = 32, /* the bound is in `size`: the smallest one given */
   OPTIONS_SOUND = 64,
   OPTIONS_LIVE = 128,
   OPTIONS_REVERSIBLE = 256,
@@ -62,7 +62,7 @@ struct option_value {
   bool given;
   const char *text;
   uint64_t number; /* numbers, sizes; the choice's index, or a bitmap of choices */
-  uint64_t size;   /* after the comma of a method, or in a choice; 0: none */
+  uint64_t size;   /* the size after a method's comma, or the number in a choice; 0: none */
   double seconds;
 };
 
@@ -71,10 +71,10 @@ struct option_given {
   const char *text;
 };
 
-/* A model that a program which uses the library gives by itself. */
+/* A model that a client of the library supplies in memory. */
 struct given_model {
   const struct language *language;
-  const char *text; /* of it; NULL: it is functions */
+  const char *text; /* NULL if the model is given as functions */
   uint32_t length;
   const struct cairn_model *functions;
 };
@@ -90,38 +90,37 @@ struct options {
   enum command command;
   uint32_t n_operands;
   const char *operand[2];            /* the first ones; all: options_operand() */
-  struct option_given *last_operand; /* they are at the end of the room, backwards */
+  struct option_given *last_operand; /* operands fill the buffer backwards from this entry */
   struct option_value value[OPTIONS];
   struct option_given *given; /* in the order of the command line */
   uint32_t n_given;
-  char problem[320]; /* what was wrong, one sentence */
-  FILE *messages; /* errors, warnings and notes go there: standard error, but for the library */
-  const struct given_model *model; /* in place of the file of that name; NULL: there is none */
+  char problem[320]; /* the first error, in one sentence */
+  FILE *messages;    /* for errors, warnings and notes; standard error, except in the library */
+  const struct given_model *model; /* replaces the model's file, or NULL */
   const struct given_file *file;
   uint32_t n_files;
   bool is_for_spin; /* made by `cairn spin`: the model is Promela, and its C code may run */
-  char **word;      /* of `cairn spin`, which reads them itself; ended by NULL */
+  char **word;      /* the unparsed arguments of `cairn spin`, NULL-terminated */
   bool wants_help;
-  enum option help_about; /* with wants_help: the option whose names are to be listed, or
-                           * OPTIONS */
+  /* with wants_help: the option whose methods are to be listed, or OPTIONS */
+  enum option help_about;
 };
 
-/* Parses the arguments; `room` has space for argc entries and must outlive the
- * result, like argv. False: see `problem`. --help wins over every other mistake
- * of a known command, and so does "help" in place of the name of a method. */
+/* Parses the arguments. `buffer` must have argc entries and, like argv, outlive the result. On
+ * failure, returns false and sets `problem`. With a known command, --help overrides all other
+ * errors, and so does "help" as the name of a method. */
 bool options_parse(struct options *, int argc, char **argv, struct option_given *room);
 
-/* The first half of that: each word by itself, not yet whether they go together. */
+/* The first half of options_parse(): checks each argument, but not for conflicts. */
 bool options_read(struct options *, int argc, char **argv, struct option_given *room);
 
-/* An operand, from 0 on, less than n_operands. */
+/* Operand i, for i < n_operands. */
 const char *options_operand(const struct options *, uint32_t i);
 
-/* One more word, "--NAME=VALUE" or "--NAME", as if it had been on the command line; `given`
- * must have room for it. */
+/* Parses one more argument, "--NAME=VALUE" or "--NAME". `given` must have a free entry. */
 bool options_add(struct options *, const char *word);
 
-/* The next text given for a repeatable option, from *cursor on; NULL: no more. */
+/* The next value of a repeatable option, or NULL. *cursor starts at 0. */
 const char *options_next(const struct options *, enum option, uint32_t *cursor);
 
 /* Whether an option that names a file was given with "-" for it. */
@@ -139,17 +138,18 @@ enum option_kind {
   OPTION_SIZE,
   OPTION_SECONDS,
   OPTION_CHOICE,
-  OPTION_SPEC,   /* a name of method_names.h, then perhaps more; who uses it knows all of it */
-  OPTION_SPECS,  /* a comma list of such, repeatable */
-  OPTION_METHOD, /* a name of method_names.h, then perhaps :NUMBER and ,SIZE */
+  OPTION_SPEC,   /* a name from method_names.h and an optional suffix, which its user parses */
+  OPTION_SPECS,  /* a comma-separated list of those, repeatable */
+  OPTION_METHOD, /* a name from method_names.h, with optional :NUMBER and ,SIZE */
   OPTION_CHOICES /* a comma list, repeatable */
 };
 
-/* A bit of `commands` beside those of the commands: where --help has too many options for
- * a screen, it only names this one. */
+/* A flag in option_entry.commands: if --help has more options than fit on a screen, it lists
+ * this one by name only. */
 #define OPTIONS_RARE (1u << 31)
 
-/* Another one: the option changes what the model means, so a trail holds it. */
+/* A flag in option_entry.commands: the option changes the model's meaning, so trails record
+ * it. */
 #define OPTIONS_MODEL (1u << 30)
 
 struct option_entry {
@@ -157,7 +157,7 @@ struct option_entry {
   char letter;
   enum option_kind kind;
   const char *argument;
-  unsigned commands; /* bit per enum command, and OPTIONS_RARE */
+  unsigned commands; /* a bit per enum command, OPTIONS_RARE and OPTIONS_MODEL */
   const char *fallback;
   uint64_t low, high;
   const char *help, *more;
@@ -172,7 +172,7 @@ struct command_entry {
 const struct option_entry *options_entry(enum option);
 const struct command_entry *options_command(enum command);
 
-/* Notes what is wrong, unless something is already. Always false. */
+/* Sets `problem`, unless it is already set. Always returns false. */
 bool options_wrong(struct options *, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 

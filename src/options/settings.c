@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-/* Limits, threads, ranks, and where output goes, are not in the text. */
+/* Limits, threads, ranks and output options are not recorded. */
 static bool is_recorded(enum option option) {
   static const enum option omitted[] = {
       OPTION_CHECKPOINT, OPTION_RESUME,     OPTION_MEMORY,  OPTION_TIME,
@@ -20,7 +20,8 @@ static bool is_recorded(enum option option) {
   return options_entry(option)->commands >> COMMAND_CHECK & 1;
 }
 
-/* A file never grants --allow-c or --link. Of --warn only "truncation" affects the search. */
+/* A checkpoint must never grant --allow-c or --link. Of the values of --warn, only "truncation"
+ * affects the search; settings_merge() handles it. */
 bool settings_has(enum option option) {
   return is_recorded(option) && option != OPTION_STATS && option != OPTION_DIAGNOSTICS &&
          option != OPTION_ALLOW_C && option != OPTION_LINK && option != OPTION_WARN;

@@ -1,4 +1,4 @@
-/* settings.h - the options that a checkpoint records, and how --resume gets them back. */
+/* settings.h - the options that a checkpoint records, and how --resume restores them. */
 #ifndef CAIRN_OPTIONS_SETTINGS_H
 #define CAIRN_OPTIONS_SETTINGS_H
 
@@ -12,8 +12,8 @@ bool settings_has(enum option);
 /* The text that a checkpoint holds: "--order dfs --store tree". */
 const char *settings_text(const struct options *, struct arena *);
 
-/* The command line with the settings of such a text. Where both have a setting, that of the
- * text wins if `saved_wins`. On failure the result's `problem` is not empty. */
+/* Merges the command line with the settings in such a text. Where both give an option, the text
+ * wins if `saved_wins`. On failure the result's `problem` is not empty. */
 const struct options *settings_merge(const struct options *, const char *text, bool saved_wins,
                                      struct arena *);
 

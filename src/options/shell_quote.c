@@ -1,5 +1,5 @@
-/* shell_quote.c - see shell_quote.h. Quotes of one kind are within those of the other one, as
- * suites have no backslash. */
+/* shell_quote.c - quoting words. A single quote is put inside double quotes, because suites
+ * have no backslash escapes. */
 #include "options/shell_quote.h"
 
 #include <string.h>

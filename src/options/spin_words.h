@@ -7,9 +7,10 @@
 
 /* True if the program was called by the name "spin". */
 bool spin_words_is_link(int argc, char **argv);
-/* True for that and for `cairn spin`; the options then hold the unread words. */
+/* True if the program was called as "spin" or `cairn spin`. The options then hold the unparsed
+ * arguments. */
 bool spin_words_take(struct options *, int argc, char **argv);
-/* The end of the message about an unknown option of `cairn check`; "" if it is not Spin's. */
+/* A suffix for the message about an unknown option of `cairn check`; "" unless it is Spin's. */
 const char *spin_words_hint(const struct options *, const char *word);
 
 #endif
