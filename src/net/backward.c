@@ -1,19 +1,18 @@
-/* backward.c - nets go backward: the net with all arcs turned round.
+/* backward.c - computes predecessors by firing the reversed net.
  *
  * A transition leads from M' to M exactly if M has the tokens of its output arcs, and M' is M
- * without those and with those of its input arcs; then it is enabled in M'. So the markings
- * before M are the successors of M in the net whose arcs are turned round, which the same
- * tables and the same interpreter give.
+ * minus those, plus the tokens of its input arcs; it is then enabled in M'. So the predecessors
+ * of M are its successors in the net with all arcs reversed, and the same interpreter computes
+ * them.
  *
- * Of those many can never be reached. Sums of tokens that stay the same (units) rule none of
- * them out: a transition that keeps a sum keeps it in either direction, so a marking before
- * one with the right sums has the right sums, too. Sums that may only become less, or only
- * more, do (sums.c); what is more than a place can hold is never reached either, and does not
- * count. Neither does what a place without a proven bound has no room for: the search cannot
- * have stored it.
+ * Many predecessors are unreachable. Constant token sums (units) exclude none of them, because
+ * a transition preserves such a sum in both directions. Sums that can only fall, or only rise,
+ * do exclude some (sums.c). A predecessor that exceeds a place's bound is unreachable, too, and
+ * is omitted. So is one that overflows a counter without a proven bound, which the search
+ * cannot have stored.
  *
- * Transitions that the layout shows never to be enabled are left out. The fixed order of rows
- * is that of the turned net; events are numbered as always.
+ * Transitions that the layout shows never to be enabled are omitted. Rows come in the order of
+ * the reversed net's actions, but events carry the forward action numbers.
  */
 #include "net/backward.h"
 
@@ -26,13 +25,13 @@
 struct net_backward {
   struct net turned;
   const struct fire *fire;
-  const uint32_t *action; /* forward, of an action of the turned net; TS_NONE: never enabled */
-  uint64_t *never;        /* a bitmap of those, or NULL: there are none */
-  const struct net_sums *sums; /* that rule out more, or NULL */
+  const uint32_t *action;      /* [reversed action]: the forward one; TS_NONE: never enabled */
+  uint64_t *never;             /* bitmap of the never enabled ones, or NULL if there are none */
+  const struct net_sums *sums; /* exclude further predecessors; or NULL */
 };
 
-/* The same layout, but what each counter may hold is to be looked at: no bound is proven for
- * this direction. */
+/* A copy of the layout in which every counter is checked for overflow, because the proven
+ * bounds hold only in the forward direction. */
 static const struct net_layout *without_bounds(const struct net *net,
                                                const struct net_layout *layout) {
   struct net_layout *copy = ARENA_NEW(net->arena, struct net_layout);
@@ -46,7 +45,7 @@ static const struct net_layout *without_bounds(const struct net *net,
   return copy;
 }
 
-/* Fewer than w tokens before a transition are fewer than w plus its change after it. */
+/* Fewer than w tokens before a transition means fewer than w plus its change after it. */
 static void turn_inhibitors(const struct net *net, struct net_arcs *turned) {
   turned->at = ARENA_ARRAY(net->arena, net_count_arcs(net, &net->below), struct net_arc);
   for (uint32_t t = 0; t < net->n_transitions; t++)
@@ -83,8 +82,8 @@ const struct net_backward *net_backward_make(const struct net *net,
   return b;
 }
 
-/* The actions that do not lead back to a marking that can be reached: `room`, or a bitmap kept.
- */
+/* Returns a bitmap of actions whose predecessor is known to be unreachable: `buffer`, or
+ * b->never, which may be NULL. */
 static const uint64_t *ruled_out(const struct net_backward *b, const uint8_t *state,
                                  uint64_t room[SUMS_WORDS]) {
   if (b->sums == NULL)
@@ -95,7 +94,8 @@ static const uint64_t *ruled_out(const struct net_backward *b, const uint8_t *st
   return room;
 }
 
-/* Leaves out the actions in the bitmap. */
+/* Appends the predecessors for the actions that are not in `skip`, dropping rows that
+ * overflow. */
 static int32_t list(const struct net_backward *b, const uint8_t *state, struct ts_event *cursor,
                     const uint64_t *skip, struct ts_batch *out) {
   uint32_t kept = out->n, from = kept;

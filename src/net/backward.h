@@ -1,4 +1,4 @@
-/* backward.h - from a marking to those from which one transition leads to it. */
+/* backward.h - the predecessors of a marking. */
 #ifndef CAIRN_NET_BACKWARD_H
 #define CAIRN_NET_BACKWARD_H
 
@@ -6,8 +6,8 @@
 
 struct net_backward;
 
-/* In the net's arena. The arguments are those of fire_make(), which made `forward`. The net has
- * neither resets nor priorities. */
+/* Builds the tables in the net's arena. The arguments are those with which fire_make() built
+ * `forward`. The net must have neither reset arcs nor priorities. */
 const struct net_backward *net_backward_make(const struct net *, const struct net_layout *,
                                              uint32_t component_words, const uint32_t *fault,
                                              const struct fire *forward);
@@ -18,7 +18,7 @@ int32_t net_predecessors(const struct net_backward *, const uint8_t *state,
 uint32_t net_n_predecessors(const struct net_backward *, const uint8_t *state);
 int32_t net_all_predecessors(const struct net_backward *, const uint8_t *state,
                              struct ts_event *cursor, struct ts_batch *out);
-/* No state has more of those that are counted; TS_NONE: that is not known. */
+/* An upper bound on net_n_predecessors(); TS_NONE if unknown. */
 uint32_t net_most_predecessors(const struct net_backward *);
 
 #endif

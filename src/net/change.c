@@ -1,6 +1,8 @@
-/* change.c - the same: rows of arcs merged, then sorted by place by counting. */
+/* change.c - builds the incidence matrix by merging each transition's input and output arcs,
+ * and transposes it with a counting sort. */
 #include "net/change.h"
 
+/* Writes the non-zero entries of one transition to `to`. Returns their number. */
 static uint32_t merge(const struct net *net, uint32_t transition, struct change *to) {
   uint32_t a = net->in.start[transition], a_end = net->in.start[transition + 1], n = 0;
   uint32_t b = net->out.start[transition], b_end = net->out.start[transition + 1];

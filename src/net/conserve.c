@@ -1,27 +1,26 @@
-/* conserve.c - the same, by search: a P-invariant (or sub-invariant) of weights 0 and 1.
+/* conserve.c - a backtracking search for P-invariants and sub-invariants with weights 0 and 1.
  *
- * The set begins with one place. A transition that puts a token into the set without
- * taking one from it must take one: one of its input places joins. For an exact set, one
- * that takes a token without putting one must put one. Where there is one way to mend a
- * transition it is taken; where there are several they are tried in turn, with a bound on
- * the work. A set found is an invariant by construction, whatever was tried before.
+ * The set starts with one place. A transition that puts more tokens into the set than it takes
+ * is unbalanced, and one of its input places must join. For an exact set, a transition that
+ * takes more than it puts is unbalanced too, and one of its output places must join. Several
+ * candidates are tried in turn, within a limit on the work. A set is returned only if all
+ * transitions are balanced, so it is an invariant by construction.
  *
- * Nets of practice are mostly made of parts that run through a few states each, and these
- * are such sets; so a search that only looks for them finds what general methods (Farkas)
- * find by work that grows exponentially.
+ * Practical nets consist mostly of small state machines, which are such sets. This search
+ * therefore finds cheaply what general methods (Farkas) find with exponential work.
  */
 #include "net/conserve.h"
 
 #include <string.h>
 
-/* Steps of one search per place: arcs looked at. */
+/* Work limit of one search, in arcs visited. */
 #define CONSERVE_WORK 20000u
-/* Steps of all searches until conserve_renew(): about a fifth of a second. */
+/* Work limit of all searches until conserve_reset_work(): about a fifth of a second. */
 #define CONSERVE_ALL  15000000u
-/* Places of one set. */
+/* Maximum size of a set. */
 #define CONSERVE_MOST 65536u
 
-struct choice {              /* a transition that was mended, and how to go back */
+struct choice {              /* a backtracking point: a transition with further candidates */
   uint32_t transition, next; /* the next candidate to try */
   uint32_t n_set, n_open;
 };
@@ -31,10 +30,10 @@ struct conserve {
   const struct changes *change;
   const struct conserve_want *want;
   bool *in_set;           /* [place] */
-  uint64_t *takes, *puts; /* [transition]: tokens from and to places of the set */
-  uint32_t n_broken;      /* transitions that need mending */
+  uint64_t *takes, *puts; /* [transition]: tokens taken from the set, and put into it */
+  uint32_t n_broken;      /* transitions */
   uint32_t *set, n_set;
-  uint32_t *open, n_open; /* transitions to look at */
+  uint32_t *open, n_open; /* stack of transitions to check */
   struct choice *choice;
   uint32_t n_choices;
   uint64_t tokens;
@@ -51,13 +50,14 @@ struct conserve *conserve_open(const struct net *net, const struct changes *chan
   c->takes = ARENA_ARRAY(arena, net->n_transitions, uint64_t);
   c->puts = ARENA_ARRAY(arena, net->n_transitions, uint64_t);
   c->set = ARENA_ARRAY(arena, net->n_places, uint32_t);
-  /* Each place of the set adds its transitions, and one that is not mended yet. */
+  /* Each place of the set pushes its transitions, and at most one that is still unbalanced. */
   c->open = ARENA_ARRAY(arena, (size_t)arcs + net->n_places, uint32_t);
   c->choice = ARENA_ARRAY(arena, net->n_places, struct choice);
   return c;
 }
 
-/* Of a unit each transition moves one token at most: it could not fire else. */
+/* Whether a place may join the set. In an exact set, a transition may take and put at most one
+ * token, since it could never fire otherwise. */
 static bool fits(struct conserve *c, uint32_t place) {
   if (c->in_set[place] || (c->want->barred != NULL && c->want->barred[place]) ||
       c->n_set == CONSERVE_MOST || c->tokens + c->net->place[place].initial > c->want->most)
@@ -99,6 +99,7 @@ static void add(struct conserve *c, uint32_t place) {
   }
 }
 
+/* Removes the places that joined last, until n_set remain. */
 static void undo(struct conserve *c, uint32_t n_set) {
   while (c->n_set > n_set) {
     uint32_t place = c->set[--c->n_set];
@@ -109,7 +110,8 @@ static void undo(struct conserve *c, uint32_t n_set) {
   }
 }
 
-/* The candidate from number `from` on that may mend the transition; its number is *at. */
+/* The first place, from entry `from` of the transition's row on, that may help to balance it;
+ * *at is its entry. TS_NONE if there is none. */
 static uint32_t candidate(struct conserve *c, uint32_t t, uint32_t from, uint32_t *at) {
   bool needs_take = c->puts[t] > c->takes[t];
   for (uint32_t k = c->change->start[t] + from; k < c->change->start[t + 1]; k++) {
@@ -123,7 +125,7 @@ static uint32_t candidate(struct conserve *c, uint32_t t, uint32_t from, uint32_
   return TS_NONE;
 }
 
-/* Back to the last choice that has another candidate, which is taken. */
+/* Returns to the last choice that has another candidate, and adds that. False if none has. */
 static bool backtrack(struct conserve *c) {
   while (c->n_choices > 0) {
     struct choice *last = &c->choice[c->n_choices - 1];
@@ -140,8 +142,8 @@ static bool backtrack(struct conserve *c) {
   return false;
 }
 
-/* Mends one transition. False: there is no set. Candidates that were not tried are kept in
- * a choice, with the transitions that were open. */
+/* Adds a place to balance a transition, or backtracks if there is none. Untried candidates are
+ * recorded as a choice. False if the search has failed. */
 static bool mend(struct conserve *c, uint32_t t) {
   uint32_t at = 0, other = 0, place = candidate(c, t, 0, &at);
   if (place == TS_NONE)
@@ -152,8 +154,8 @@ static bool mend(struct conserve *c, uint32_t t) {
   return true;
 }
 
-/* The stack of open transitions may hold others after going back than before, so whether
- * all are mended is counted, and one that is not is looked for in the set. */
+/* Finds an unbalanced transition by scanning the set. Backtracking restores the height of the
+ * `open` stack but not its contents, so the stack may be empty while n_unbalanced is not 0. */
 static uint32_t some_broken(struct conserve *c) {
   for (uint32_t i = 0; i < c->n_set; i++)
     for (uint32_t k = c->change->place_start[c->set[i]];

@@ -1,26 +1,27 @@
-/* conserve.h - sets of places whose tokens together stay as many, or never grow. */
+/* conserve.h - finds sets of places whose total token count is constant, or never grows. */
 #ifndef CAIRN_NET_CONSERVE_H
 #define CAIRN_NET_CONSERVE_H
 
 #include "net/change.h"
 
 struct conserve_want {
-  bool exact;         /* as many, in every marking; else never more */
-  uint64_t most;      /* tokens at first */
-  const bool *barred; /* [place]: not to be in it; NULL: none */
+  bool exact;         /* the count must be constant, not merely never grow */
+  uint64_t most;      /* limit on the set's tokens in the initial marking */
+  const bool *barred; /* [place]: must not be in the set; or NULL */
 };
 
 struct conserve;
 
-/* The search: works in memory of the net's arena. */
+/* Allocates the state of the search in the net's arena. */
 struct conserve *conserve_open(const struct net *, const struct changes *);
 
-/* All searches together do a bounded amount of work, and find nothing after it; this begins
- * a new amount. */
+/* Resets the work limit that all calls of conserve_find() share; once it is reached, they find
+ * nothing. */
 void conserve_renew(struct conserve *);
 
-/* A set with this place. Returns how many places it has, 0 if none was found, which says
- * nothing; *place is valid until the next call, *tokens what they hold at first. */
+/* Searches for a set that contains `place`. Returns its size, or 0 if none was found, which
+ * proves nothing. *place_out lists the set until the next call, and *tokens is its initial
+ * token count. */
 uint32_t conserve_find(struct conserve *, uint32_t place, const struct conserve_want *,
                        const uint32_t **place_out, uint64_t *tokens);
 

@@ -1,18 +1,20 @@
-/* control.c - what a transition touches, for partial order reduction.
+/* control.c - the accesses and guards of transitions, for partial order reduction.
  *
- * Each transition is a process of its own that stays where it is, and each place an item. Those
- * who take tokens from a place conflict with each other, and with those who need one there;
- * those who put some there do not mind each other, nor the takers: where both are enabled, they
- * are in any order. A place that may overflow is written by who puts tokens there, for the
- * order then decides who fails. A transition has a guard for each place of its input, which can
- * be made true only by putting tokens there. An inhibitor arc reads its place, and its guard
- * can be made true only by taking tokens; a reset writes. See ts/control.h.
+ * In the terms of ts/control.h, each transition is a process with a single location, and each
+ * place is an item. Transitions that consume tokens of a place conflict with each other and
+ * with those that only test it. Producers commute with each other and with consumers wherever
+ * both are enabled. If the place may overflow, however, a producer writes it, because the order
+ * then decides which transition fails.
+ *
+ * A transition has a guard for each input place, which only a producer can make true. An
+ * inhibitor arc reads its place, and only removing tokens can make its guard true. A reset arc
+ * writes its place.
  */
 #include "net/control.h"
 
 #include <string.h>
 
-/* For the reduction keeps bits for each two of them. */
+/* The reduction keeps bits for each pair of transitions. */
 enum { TRANSITIONS_MOST = 4096 };
 
 struct making {
@@ -23,10 +25,10 @@ struct making {
   struct ts_guard *guard;
   struct ts_term *term;
   uint32_t *first_touch, *first_guard, n_touches, n_guards;
-  uint32_t own; /* the first touch of the transition at hand */
+  uint32_t own; /* the first access of the current transition */
 };
 
-/* How a transition touches a place, given how many it takes from it and puts there. */
+/* The access kinds of a transition that takes and puts so many tokens at a place. */
 static unsigned ways_of(const struct making *m, uint32_t place, uint32_t takes, uint32_t puts) {
   const struct net_slot *slot = &m->layout->slot[m->layout->spot[place].slot];
   unsigned ways = takes > 0 ? TS_ANY : 0;
@@ -43,7 +45,7 @@ static void add_touch(struct making *m, uint32_t place, uint32_t takes, uint32_t
                                                .guard = (uint16_t)(takes > 0 ? TS_READ : 0)};
 }
 
-/* That there are enough tokens in a place. */
+/* Adds the guard that the place holds at least `weight` tokens. */
 static void add_guard(struct making *m, uint32_t place, uint32_t weight) {
   struct net_spot spot = m->layout->spot[place];
   bool is_unit = m->layout->slot[spot.slot].is_unit;
@@ -56,6 +58,7 @@ static void add_guard(struct making *m, uint32_t place, uint32_t weight) {
   m->guard_touch[i] = (struct ts_touch){.item = place, .ways = TS_WRITE | TS_LEAVE};
 }
 
+/* Adds access kinds to the current transition's access to a place, creating it if needed. */
 static void add_ways(struct making *m, uint32_t place, unsigned ways, unsigned guard) {
   uint32_t i = m->own;
   while (i < m->n_touches && m->touch[i].item != place)
@@ -129,7 +132,7 @@ static void add_processes(const struct net *net, struct ts_control *c, uint32_t 
   c->starts = (struct ts_rows){ARENA_ARRAY(net->arena, n + (size_t)1, uint32_t), number};
 }
 
-/* Invariants look at everything. */
+/* Invariants are assumed to read every place. */
 static void watch_all(const struct net *net, struct ts_control *c) {
   struct ts_touch *watched = ARENA_ARRAY(net->arena, net->n_places, struct ts_touch);
   for (uint32_t i = 0; i < net->n_places; i++)

@@ -1,4 +1,4 @@
-/* control.h - what transitions touch, for partial order reduction. Private to this folder. */
+/* control.h - describes a net for partial order reduction. Private to this folder. */
 #ifndef CAIRN_NET_CONTROL_H
 #define CAIRN_NET_CONTROL_H
 
@@ -6,9 +6,9 @@
 #include "net/layout.h"
 #include "ts/control.h"
 
-/* The facts of ts/control.h, in the net's arena. NULL: there are too many transitions, none,
- * or they have priorities, by which any transition may disable any other.
- */
+/* Builds the description of ts/control.h in the net's arena. Returns NULL if the net has no
+ * transitions or too many, or if it has priorities, with which any transition may disable any
+ * other. */
 const struct ts_control *net_control(const struct net *, const struct net_layout *,
                                      const struct fire *, bool has_properties);
 

@@ -1,7 +1,8 @@
-/* explain.c - what the transitions of a net lack in a marking: for ts/describe/explain.h.
+/* explain.c - explains deadlocks, failed invariants, overflows and flaws of a net.
  *
- * A net has thousands of transitions, and most of them lack nearly everything. Those that lack
- * the fewest places are listed, which is where one looks for the reason.
+ * In a dead marking, most of a net's thousands of transitions lack nearly all their tokens.
+ * Only those that the fewest places block are listed, since they are the likeliest to show the
+ * cause.
  */
 #include "net/explain.h"
 
@@ -11,7 +12,7 @@
 #include <stdlib.h>
 
 #define EXPLAIN_MOST   12u /* transitions that are listed */
-#define EXPLAIN_PLACES 4u  /* places of each */
+#define EXPLAIN_PLACES 4u  /* places listed for each */
 
 struct explained {
   const struct net *net;
@@ -21,7 +22,7 @@ struct explained {
 };
 
 struct lack {
-  uint32_t transition, places; /* places that have too few tokens, or too many */
+  uint32_t transition, places; /* how many places have too few tokens, or too many */
 };
 
 static uint32_t lacks(const struct explained *m, uint32_t t, const uint8_t *state) {
@@ -42,7 +43,7 @@ static int fewer(const void *a, const void *b) {
   return x->transition < y->transition ? -1 : 1;
 }
 
-/* What an inhibitor arc or a capacity asks for. */
+/* Describes what an inhibitor arc, or the capacity that it encodes, requires. */
 static const char *limit_text(const struct net *net, uint32_t t, const struct net_arc *arc,
                               struct arena *arena) {
   const struct net_place *place = &net->place[arc->place];
@@ -56,6 +57,7 @@ static const char *limit_text(const struct net *net, uint32_t t, const struct ne
              : arena_printf(arena, "fewer than %u tokens in %s", arc->weight, place->name);
 }
 
+/* Describes the places that disable transition t. */
 static const char *lack_text(const struct explained *m, uint32_t t, const uint8_t *state,
                              struct arena *arena) {
   const struct net_arcs *in = &m->net->in;
@@ -124,7 +126,8 @@ struct tokens {
   uint32_t n;
 };
 
-/* "tokens: fork<1> = 1, …" of the places that a condition looks at and that hold any. */
+/* Appends "fork<1> = 1, …" for the places that a term reads. Of a sum over several places, only
+ * the marked ones are shown. */
 static void add_tokens(struct tokens *t, const struct net_term *term) {
   enum { MOST = 12 };
   if (term == NULL)
@@ -161,9 +164,9 @@ static const char *property(const struct ts_explain *x, uint32_t i, const uint8_
   return t.n == 0 ? NULL : t.text;
 }
 
-/* ---- places that are too full ---- */
+/* ---- overflows and flaws ---- */
 
-/* "q has 255 tokens, and t puts 1 there". */
+/* Describes an overflow, as in "q has 255 tokens, and t puts 1 there". */
 static const char *fault(const struct ts_explain *x, const uint8_t *before,
                          const struct ts_event_part *part, struct arena *arena) {
   const struct explained *m = x->model;

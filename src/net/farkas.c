@@ -1,18 +1,19 @@
-/* farkas.c - the same, by the algorithm of Farkas.
+/* farkas.c - finds token sums that never grow, with Farkas's algorithm.
  *
- * A sum that gives each place a weight of at least 0 never grows if no transition adds more to
- * it than it takes. So a place of weight w never holds more than the initial value of the sum
- * divided by w. Such weights are a cone, cut by one half-space for each transition, and the
- * tightest bound of each place is given by one of the cone's extreme rays. These are found
- * by the method of Farkas (Colom and Silva, "Convex geometry and semiflows in P/T nets", 1991,
- * where it is improved for invariants): begin with one ray for each place, and take the
- * transitions in turn; rays that grow by it are replaced by their sums with those that shrink
- * by it, in the proportion in which nothing is left of it. Only neighbours are summed (Fukuda
- * and Prodon, "Double description method revisited", 1996): two rays such that no third one has
- * its support within theirs. All others are sums of these.
+ * A sum with non-negative place weights never grows if no transition adds more to it than it
+ * takes. A place of weight w then holds at most the sum's initial value divided by w. Such
+ * weight vectors form a cone, cut by one half-space per transition, and one of its extreme rays
+ * gives the tightest bound of each place.
  *
- * There can be exponentially many rays. When there is no more room, or too much was done, rays
- * that still grow by some transition are dropped; what is left is not all, but right.
+ * The rays are found as in Colom and Silva, "Convex geometry and semiflows in P/T nets", 1991,
+ * which improves the algorithm for invariants. It starts with one ray per place and takes the
+ * transitions in turn. Rays that a transition increases are replaced by their combinations with
+ * rays that it decreases, scaled so that its effect cancels. Only adjacent rays are combined
+ * (Fukuda and Prodon, "Double description method revisited", 1996): those whose joint support
+ * contains the support of no third ray. All other combinations are redundant.
+ *
+ * There can be exponentially many rays. At the limit of memory or work, rays that some
+ * transition still increases are dropped. The rest is incomplete, but sound.
  */
 #include "net/farkas.h"
 
@@ -24,13 +25,13 @@ enum {
   FARKAS_PLACES = 256,
   FARKAS_TRANSITIONS = 1024,
   FARKAS_RAYS = 1024,      /* at a time */
-  FARKAS_WORK = 40000000u, /* words and numbers looked at: about a twentieth of a second */
+  FARKAS_WORK = 40000000u, /* words and numbers read: about a twentieth of a second */
   FARKAS_ARENA = 4u << 20  /* bytes of all rays */
 };
 
-/* Of each place its weight, then of each transition what it adds to the sum; no two of them
- * have a common divisor. Bits of the support: places of a weight, transitions done by which the
- * sum shrinks. */
+/* `value` has the weight of each place, then each transition's change of the sum, divided by
+ * their common divisor. `support` has a bit for each place of non-zero weight, and for each
+ * processed transition that decreases the sum. */
 struct ray {
   uint64_t *support;
   int64_t *value;
@@ -41,8 +42,8 @@ struct farkas {
   struct arena *arena;
   uint32_t width, words; /* values of a ray, words of a support */
   struct ray *ray;       /* [FARKAS_RAYS] */
-  uint32_t n, made;      /* in use; rays from n on up to `made` have memory */
-  uint32_t most;         /* rays that there is memory for */
+  uint32_t n, made;      /* rays in use; rays whose arrays are allocated */
+  uint32_t most;         /* rays that fit into the memory limit */
   uint64_t work;
 };
 
@@ -50,7 +51,7 @@ bool farkas_is_small(const struct net *net) {
   return net->n_places <= FARKAS_PLACES && net->n_transitions <= FARKAS_TRANSITIONS;
 }
 
-/* A ray of which nothing is known, the last; NULL: there is no room. */
+/* Appends a ray with an empty support and undefined values. NULL if the limit is reached. */
 static struct ray *add_ray(struct farkas *f) {
   if (f->n == f->most)
     return NULL;
@@ -64,7 +65,7 @@ static struct ray *add_ray(struct farkas *f) {
   return ray;
 }
 
-/* The last ray takes its place. */
+/* Removes ray i by swapping it with the last one. */
 static void drop_ray(struct farkas *f, uint32_t i) {
   struct ray ray = f->ray[i];
   f->ray[i] = f->ray[--f->n];
@@ -103,7 +104,7 @@ static void reduce(struct farkas *f, int64_t *value) {
     value[i] /= common;
 }
 
-/* The sum of two rays to which value number `at` adds nothing; false: it is too large. */
+/* Combines two rays into `value` so that entry `at` becomes 0. False on overflow. */
 static bool sum_up(struct farkas *f, int64_t *value, const struct ray *grows,
                    const struct ray *shrinks, uint32_t at) {
   int64_t common = divisor(grows->value[at], shrinks->value[at]);
@@ -113,7 +114,7 @@ static bool sum_up(struct farkas *f, int64_t *value, const struct ray *grows,
     large |= __builtin_mul_overflow(grows->value[i], a, &x);
     large |= __builtin_mul_overflow(shrinks->value[i], b, &y);
     large |= __builtin_add_overflow(x, y, &value[i]);
-    large |= value[i] == INT64_MIN; /* it has no negative */
+    large |= value[i] == INT64_MIN; /* cannot be negated */
   }
   f->work += f->width;
   if (!large)
@@ -121,7 +122,7 @@ static bool sum_up(struct farkas *f, int64_t *value, const struct ray *grows,
   return !large;
 }
 
-/* Whether no third one of the first n rays has its support within that of two. */
+/* True if no other of the first n rays has its support within the union of a's and b's. */
 static bool are_neighbours(struct farkas *f, uint32_t a, uint32_t b, uint32_t n) {
   const uint64_t *of_a = f->ray[a].support, *of_b = f->ray[b].support;
   for (uint32_t i = 0; i < n; i++) {
@@ -138,7 +139,8 @@ static bool are_neighbours(struct farkas *f, uint32_t a, uint32_t b, uint32_t n)
 
 /* ---- transitions ---- */
 
-/* The transition by which the sums that have to be made are fewest; TS_NONE: no ray grows. */
+/* The entry of the transition that needs the fewest combinations, or TS_NONE if no transition
+ * increases any ray. */
 static uint32_t next_transition(struct farkas *f) {
   uint32_t best = TS_NONE;
   uint64_t fewest = UINT64_MAX;
@@ -157,8 +159,8 @@ static uint32_t next_transition(struct farkas *f) {
   return best;
 }
 
-/* Adds the sums of neighbours by value number t of the first n rays. False: there was no more
- * room, or too much was done. */
+/* Adds the combinations of adjacent rays, among the first n, that cancel entry t. False if the
+ * limit of memory or work was reached. */
 static bool add_sums(struct farkas *f, uint32_t t, uint32_t n) {
   for (uint32_t a = 0; a < n; a++) {
     for (uint32_t b = 0; b < n && f->ray[a].value[t] > 0; b++) {
@@ -180,7 +182,7 @@ static bool add_sums(struct farkas *f, uint32_t t, uint32_t n) {
   return true;
 }
 
-/* Drops the rays that grow by value number t, and notes those that shrink. */
+/* Drops the rays whose entry t is positive, and adds t to the support where it is negative. */
 static void cut(struct farkas *f, uint32_t t) {
   for (uint32_t i = f->n; i-- > 0;) {
     if (f->ray[i].value[t] > 0)

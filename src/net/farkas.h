@@ -4,21 +4,20 @@
 
 #include "net/change.h"
 
-/* Whether a net is small enough for it. */
+/* Whether a net is small enough for the functions below. */
 bool farkas_is_small(const struct net *);
 
-/* Lowers bound[place] to what follows from such sums; where none bounds a place it stays. Does
- * a bounded amount of work, after which bounds may be higher than they need be, but never too
- * low. */
+/* Lowers bound[place] wherever such a sum gives a tighter bound. The work is limited, so a
+ * bound may be higher than necessary, but it is never too low. */
 void farkas_bounds(const struct net *, const struct changes *, uint32_t *bound);
 
-/* A sum that never grows, and shrinks by some transition. */
+/* A weighted token sum that no transition increases and some transition decreases. */
 struct farkas_sum {
-  const int64_t *weight; /* [place], none below 0 */
-  const int64_t *by;     /* [transition]: what it adds, none above 0 */
+  const int64_t *weight; /* [place]: at least 0 */
+  const int64_t *by;     /* [transition]: its change of the sum, at most 0 */
 };
 
-/* Some of them, `most` at most, in the net's arena; how many. */
+/* Finds up to `max` such sums, allocated in the net's arena. Returns their number. */
 uint32_t farkas_sums(const struct net *, struct farkas_sum *, uint32_t most);
 
 #endif

@@ -1,7 +1,7 @@
 /* final.c - the markings in which a net may stop. See final.h. */
 #include "net/final.h"
 
-/* The tokens of the final marking if the state has them all, else 0. */
+/* The token count of a final marking if the state covers it, or else 0. */
 static uint64_t covered(const struct net *net, const struct net_layout *layout,
                         const struct net_final *final, const uint8_t *state) {
   uint64_t tokens = 0;

@@ -1,9 +1,9 @@
-/* fire.c - the interpreter: which transitions are enabled, and where they lead.
+/* fire.c - the interpreter: finds the enabled transitions and computes their successors.
  *
- * Everything is tables, for a net has thousands of transitions that are all alike: a
- * function with a guard for each would be slow to compile and slow to run. Per state, the
- * slots that watch are read once; per action looked at, a few guards of four bytes each;
- * per event, the row is copied and a few bytes are added to.
+ * A net has thousands of uniform transitions, and code with a guard for each would be slow to
+ * compile and to run, so tables are used instead (see fire.h). A state costs one read of each
+ * watching slot, a candidate action a few four-byte guards, and an event a copy of the state
+ * and a few byte additions.
  */
 #include "net/fire.h"
 
@@ -45,7 +45,7 @@ static bool wide_guards_hold(const struct fire *f, const struct fire_action *a,
   return true;
 }
 
-/* But for the watch. */
+/* Tests all guards except that of the watched slot. */
 static inline bool guards_hold(const struct fire *f, const struct fire_action *a,
                                const uint8_t *state) {
   const struct fire_guard *guard = f->guard + a->guard;
@@ -84,7 +84,7 @@ static void do_wide(const struct fire *f, const struct fire_action *a, uint8_t *
   }
 }
 
-/* The first counter that would pass what it has room for, or NULL. */
+/* The first counter that the action would overflow, or NULL. */
 static const struct fire_limit *passed(const struct fire *f, const struct fire_action *a,
                                        const uint8_t *state) {
   const struct fire_limit *limit = f->limit + a->limit;
@@ -94,6 +94,7 @@ static const struct fire_limit *passed(const struct fire *f, const struct fire_a
   return NULL;
 }
 
+/* Appends the successor of an enabled action to the batch. An overflow is a model error. */
 static inline void emit(const struct fire *f, uint32_t action, const uint8_t *state,
                         struct ts_batch *out) {
   const struct fire_action *a = &f->action[action];
@@ -121,9 +122,9 @@ struct firing {
   const struct fire *f;
   const uint8_t *state;
   const uint64_t *skip;
-  struct ts_batch *out; /* NULL: they are only counted */
+  struct ts_batch *out; /* NULL: actions are only counted */
   uint32_t *counted;
-  uint32_t from; /* actions before it are left out */
+  uint32_t from; /* earlier actions are skipped */
 };
 
 static uint32_t count_range(const struct firing *w, uint32_t a, uint32_t b) {
@@ -137,7 +138,8 @@ static uint32_t count_range(const struct firing *w, uint32_t a, uint32_t b) {
   return b;
 }
 
-/* Actions [a, b), whose watch holds. Returns the first that there was no room for, or b. */
+/* Fires the enabled actions in [a, b), whose watch holds. Returns the first that did not fit
+ * into the batch, or b. */
 static inline uint32_t fire_range(const struct firing *w, uint32_t a, uint32_t b) {
   if (w->out == NULL)
     return count_range(w, a, b);
@@ -152,9 +154,9 @@ static inline uint32_t fire_range(const struct firing *w, uint32_t a, uint32_t b
   return b;
 }
 
-/* Where a call that goes on begins: a state of a large net has more successors than a batch has
- * room for, and looking at all slots again took a tenth of the instructions of such an event.
- * The first of n units that watches action `from` or one after it. */
+/* The first of n units that watches action `from` or a later one. States of large nets have
+ * more successors than fit into a batch, and this saves a resumed call from scanning all slots
+ * again, which would be a tenth of its instructions. */
 static uint32_t first_unit(const struct fire *f, const struct fire_unit *unit, uint32_t n,
                            uint32_t from) {
   uint32_t low = 0;
@@ -168,7 +170,7 @@ static uint32_t first_unit(const struct fire *f, const struct fire_unit *unit, u
   return low;
 }
 
-/* The same of the words of counters. */
+/* Like first_unit(), for the words of one-byte counters. */
 static uint32_t first_word(const struct fire *f, uint32_t from) {
   uint32_t low = 0, n = f->n_words;
   while (low < n) {
@@ -181,7 +183,7 @@ static uint32_t first_word(const struct fire *f, uint32_t from) {
   return low;
 }
 
-/* TS_NONE: all are out; else the first that is not. */
+/* Fires the actions that these slots select. Returns the first that did not fit, or TS_NONE. */
 static uint32_t fire_units(const struct firing *w, const struct fire_unit *unit, uint32_t n) {
   const uint32_t *range = w->f->range;
   for (uint32_t i = 0; i < n; i++) {
@@ -195,7 +197,7 @@ static uint32_t fire_units(const struct firing *w, const struct fire_unit *unit,
   return TS_NONE;
 }
 
-/* The same loop for slots of one byte, without the questions. */
+/* fire_units(), specialised for one-byte units. */
 static uint32_t fire_small_units(const struct firing *w) {
   const struct fire *f = w->f;
   uint32_t i = w->from == 0 ? 0 : first_unit(f, f->unit, f->n_units, w->from);
@@ -208,7 +210,7 @@ static uint32_t fire_small_units(const struct firing *w) {
   return TS_NONE;
 }
 
-/* Bytes that are not zero, eight at a time. */
+/* Like fire_units(), for one-byte counters; tests eight at a time for being non-zero. */
 static uint32_t fire_counters(const struct firing *w) {
   const struct fire *f = w->f;
   const uint64_t low = UINT64_C(0x7F7F7F7F7F7F7F7F);
@@ -227,7 +229,7 @@ static uint32_t fire_counters(const struct firing *w) {
   return TS_NONE;
 }
 
-/* TS_NONE, or the first that there was no room for. */
+/* Fires all enabled actions. Returns the first that did not fit, or TS_NONE. */
 static inline uint32_t fire_all(const struct firing *w) {
   const struct fire *f = w->f;
   uint32_t always = fire_range(w, 0, f->n_always), left = TS_NONE;
@@ -249,7 +251,7 @@ uint32_t fire_count(const struct fire *f, const uint8_t *state, const uint64_t *
   return n;
 }
 
-/* All guards of an action hold, the watch included. */
+/* Whether all guards of an action hold, including the watch. Ignores priorities. */
 static bool has_tokens(const struct fire *f, uint32_t action, const uint8_t *state) {
   struct fire_action a = f->action[action];
   if (a.watching == FIRE_BYTE) {
@@ -270,7 +272,7 @@ static uint32_t first_ranked(const struct fire *f, const uint8_t *state) {
   return i;
 }
 
-/* As fire_all(), with priorities. Actions of one rank are in their usual order. */
+/* Like fire_all(), with priorities. Actions of equal priority keep their usual order. */
 __attribute__((noinline)) static uint32_t fire_highest(struct firing w) {
   const struct fire *f = w.f;
   const uint32_t first = first_ranked(f, w.state);
@@ -295,7 +297,7 @@ int32_t fire_successors(const struct fire *f, const uint8_t *state, struct ts_ev
   return 1;
 }
 
-/* Of each unit the value with the most transitions; of each counter all of them. */
+/* Each unit contributes its largest range, and each counter all the actions it watches. */
 uint32_t fire_most(const struct fire *f) {
   uint64_t most = f->n_always + f->counter[8 * f->n_words] - f->counter[0];
   for (uint32_t i = 0; i < f->n_wide + f->n_units; i++) {
@@ -317,9 +319,9 @@ bool fire_enabled(const struct fire *f, uint32_t action, const uint8_t *state) {
                                   f->net->transition[f->transition[action]].rank;
 }
 
-/* What an action adds is taken off again, modulo the size of a slot as it was added: so no
- * other state leads here. Where that was less than there is, no guard need notice; such a state
- * is none that can be reached. */
+/* Subtracts the effects modulo the slot size, just as they were added, so the predecessor is
+ * unique. The guards may not notice if the subtraction wraps, but such a state is
+ * unreachable. */
 bool fire_undo(const struct fire *f, uint32_t action, const uint8_t *state, uint8_t *row) {
   const struct fire_action *a = &f->action[action];
   const struct fire_effect *effect = f->effect + a->effect;
@@ -334,7 +336,7 @@ bool fire_undo(const struct fire *f, uint32_t action, const uint8_t *state, uint
   return fire_enabled(f, action, row);
 }
 
-/* A batch without room is full at the first event. */
+/* A batch of capacity 0 reports that it is full at the first event. */
 bool fire_any(const struct fire *f, const uint8_t *state) {
   struct ts_batch none = {.n = 0};
   struct ts_event cursor = {0, 0};

@@ -1,4 +1,8 @@
-/* layout.c - the same: units first, from marked places, then bounds of what is left. */
+/* layout.c - assigns the places of a net to slots.
+ *
+ * Units are found first, starting from the initially marked places. Each remaining place gets a
+ * counter that is as wide as its bound requires.
+ */
 #include "net/layout.h"
 
 #include "net/conserve.h"
@@ -25,7 +29,7 @@ static int ascending(const void *left, const void *right) {
   return a < b ? -1 : a > b;
 }
 
-/* Places of a unit in the order of the text, so that values do not depend on the search. */
+/* Sorts the places, so that the unit's values do not depend on the order of discovery. */
 static void make_unit(struct laying *l, const uint32_t *place, uint32_t n) {
   uint32_t *sorted = ARENA_ARRAY(l->net->arena, n, uint32_t);
   memcpy(sorted, place, n * sizeof *sorted);
@@ -46,7 +50,8 @@ static void make_unit(struct laying *l, const uint32_t *place, uint32_t n) {
   l->n++;
 }
 
-/* A reset breaks the invariant of a unit, and an inhibitor arc needs a number to compare. */
+/* Sets `taken` for the places that must not join a unit: a reset would break the unit's
+ * invariant, and an inhibitor arc needs a counter to compare with. */
 static void set_special(struct laying *l, bool taken) {
   const struct net *net = l->net;
   for (uint32_t k = 0; k < net_count_arcs(net, &net->below); k++)
@@ -70,9 +75,9 @@ static void find_units(struct laying *l) {
 
 /* ---- counters ---- */
 
-/* Bounds of places without a unit, UINT32_MAX where none is found. A set that never grows
- * bounds all of its places at once; the tightest sets are looked for first. In small nets
- * weighted sums are found, too. */
+/* Returns a bound for each place outside the units, or UINT32_MAX where none is found. A set
+ * whose token count never grows bounds all its places at once; sets with few tokens are tried
+ * first. In small nets, weighted sums are used as well. */
 static uint32_t *find_bounds(struct laying *l) {
   static const uint64_t round[] = {1, 255, 65535, INT32_MAX};
   const struct net *net = l->net;
@@ -128,7 +133,7 @@ static uint32_t rank(const struct net_slot *slot) {
   return slot->bytes == 4 ? 0 : slot->bytes == 2 ? 1 : slot->is_unit ? 2 : 3;
 }
 
-/* Slots by rank, each rank in the order of the text; offsets; the new numbers. */
+/* Sorts the slots stably by slot_class(), assigns their offsets and renumbers them. */
 static void place_slots(struct laying *l) {
   struct net_layout *layout = l->layout;
   uint32_t *number = ARENA_ARRAY(l->net->arena, l->n, uint32_t);

@@ -1,4 +1,4 @@
-/* marking.c - terms over markings, evaluated as trees. */
+/* marking.c - evaluates terms over a marking by recursion on the tree. */
 #include "net/marking.h"
 
 #include "net/final.h"

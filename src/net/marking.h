@@ -1,25 +1,27 @@
-/* marking.h - what can be asked of a marking: conditions and numbers over it.
+/* marking.h - Boolean and integer expressions over a marking.
  *
- * Built by the readers of invariants and of queries, evaluated for each new state. A term
- * is a tree; numbers of tokens are sums over places, so that a place with colours is one
- * node whatever their number.
+ * The parsers of invariants and queries build these terms, and the search evaluates them in
+ * each new state. A term is a tree. Token counts are sums over places, so a coloured place is a
+ * single node however many colours it has.
  */
 #ifndef CAIRN_NET_MARKING_H
 #define CAIRN_NET_MARKING_H
 
 #include "net/layout.h"
 
-/*  kind            operands     value
- *  CONST           value
- *  TOKENS          place[n]     tokens in all of these places, and `value` more
- *  FIREABLE        place[n]     1 if one of these transitions is enabled
- *  BOUNDED         value        1 if no place holds more tokens than this
- *  DEAD            -            1 if no transition is enabled
- *  PROPER          -            0 if the marking is a final one with more tokens
- *  ADD SUB MUL     a, b
- *  NEG NOT         a
- *  LT LE EQ NE     a, b         0 or 1
- *  AND OR          a, b         0 or 1
+/* The kinds of terms:
+ *
+ *   kind            operands     value
+ *   CONST           value
+ *   TOKENS          item[n]      the tokens in these places, plus `value`
+ *   FIREABLE        item[n]      1 if one of these transitions is enabled
+ *   BOUNDED         value        1 if no place holds more tokens than this
+ *   DEAD            -            1 if no transition is enabled
+ *   PROPER          -            0 if the marking is not final, but covers a final one
+ *   ADD SUB MUL     a, b
+ *   NEG NOT         a
+ *   LT LE EQ NE     a, b         0 or 1
+ *   AND OR          a, b         0 or 1
  */
 enum net_term_kind {
   NET_CONST,
@@ -51,7 +53,7 @@ struct net_term {
 
 struct fire;
 
-/* Numbers wrap at 64 bits. */
+/* The value of a term in a marking. Arithmetic wraps at 64 bits. */
 int64_t net_evaluate(const struct fire *, const struct net_term *, const uint8_t *state);
 
 #endif

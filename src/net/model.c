@@ -1,4 +1,8 @@
-/* model.c - the ts of a net: what it says of itself, and its functions. */
+/* model.c - implements the next-state interface for a net.
+ *
+ * Describes the layout and the transitions as a ts_shape (variables, actions, read and write
+ * sets), and connects ts_code to the interpreter in fire.c.
+ */
 #include "net/model.h"
 
 #include "net/backward.h"
@@ -17,7 +21,7 @@ struct shaping {
   const struct fire *fire;
   struct ts_shape *shape;
   uint32_t component_words;
-  uint32_t *fault; /* [slot] */
+  uint32_t *fault; /* [slot]: the index of its overflow fault */
 };
 
 /* ---- variables, slots, components ---- */
@@ -58,8 +62,8 @@ static void add_variable(struct shaping *s, uint32_t i, struct ts_variable *vari
   variable->n_values = slot->n_places;
 }
 
-/* Components are ranges of whole words, so that a search that hashes what changed looks at
- * one range for each; there are no more than its marks can tell apart. */
+/* Components are ranges of whole words, so incremental hashing visits one range for each. There
+ * are at most 63, so that each has its own bit in ts_edge.changed. */
 static void add_components(struct shaping *s) {
   uint32_t bytes = 8 * s->component_words, slot = 0;
   uint32_t n = (s->layout->bytes + bytes - 1) / bytes;
@@ -91,6 +95,7 @@ static void add_slots(struct shaping *s) {
   s->shape->slot = slot;
 }
 
+/* Adds an overflow fault for each counter without a proven bound. */
 static void add_faults(struct shaping *s) {
   struct arena *arena = s->net->arena;
   uint32_t n = s->layout->n_slots;
@@ -133,7 +138,7 @@ static void add_actions(struct shaping *s) {
   s->shape->action = action;
 }
 
-/* Adds the slots of special arcs that a set of n lacks. Returns its new size. */
+/* Adds the slots of t's arcs to a set of n slots, without duplicates. Returns the new size. */
 static uint32_t add_special(const struct shaping *s, const struct net_arcs *arcs, uint32_t t,
                             uint32_t *set, uint32_t n) {
   for (uint32_t k = arcs->start[t]; k < arcs->start[t + 1]; k++) {
@@ -147,8 +152,8 @@ static uint32_t add_special(const struct shaping *s, const struct net_arcs *arcs
   return n;
 }
 
-/* Whether a transition below the highest rank may fire can depend on any place, so it reads
- * this group of all slots. */
+/* Adds a group of all slots. Transitions below the highest priority read it, because whether
+ * they may fire can depend on any place. */
 static void add_whole_group(struct shaping *s) {
   static const uint32_t start[] = {0, 1};
   struct ts_range *all = ARENA_NEW(s->net->arena, struct ts_range);
@@ -158,7 +163,8 @@ static void add_whole_group(struct shaping *s) {
   s->shape->group = all;
 }
 
-/* The slots of a transition's arcs; of `changed` ones those whose value it may change. */
+/* Builds the read sets, or the write sets. A transition reads the slots of all its arcs, and
+ * writes those whose value it may change. */
 static void add_sets(struct shaping *s, struct ts_rows *rows, bool writes) {
   const struct fire *f = s->fire;
   const struct net *net = s->net;
@@ -200,7 +206,7 @@ static void add_sets(struct shaping *s, struct ts_rows *rows, bool writes) {
   *rows = (struct ts_rows){start, item};
 }
 
-/* The words of what each action writes: ascending, each once. */
+/* Lists the 8-byte words that each action writes, ascending and without duplicates. */
 static void add_words(struct shaping *s) {
   const struct ts_rows *writes = &s->shape->writes;
   const uint32_t n_actions = s->shape->n_actions;
@@ -251,7 +257,7 @@ static uint32_t violated(const struct ts *ts, const uint8_t *state, uint32_t len
   return i;
 }
 
-/* Measures are 32 bits wide: what is beyond is cut to the last one. */
+/* Measures are 32 bits wide; larger values saturate. */
 static int32_t measure(const struct ts *ts, const uint8_t *state, uint32_t length,
                        uint32_t which) {
   const struct net_model *model = net_model_of(ts);
@@ -264,7 +270,7 @@ static int32_t measure(const struct ts *ts, const uint8_t *state, uint32_t lengt
 
 void net_add_claims(struct ts *ts, const struct net_atom *atom, uint32_t n_atoms,
                     const struct claim *claim, uint32_t n_claims) {
-  struct net_model *model = (struct net_model *)ts; /* of which it is the first member */
+  struct net_model *model = (struct net_model *)ts; /* ts is its first member */
   struct arena *arena = model->net->arena;
   struct ts_shape *shape = model->shape;
   const uint32_t atoms = shape->n_atoms, claims = shape->n_claims;

@@ -1,4 +1,4 @@
-/* model.h - a net that runs: its ts, and what may be asked of it. */
+/* model.h - a net as a transition system, with its invariants, measures and claims. */
 #ifndef CAIRN_NET_MODEL_H
 #define CAIRN_NET_MODEL_H
 
@@ -13,20 +13,20 @@ struct net_property { /* must hold in every marking */
   const struct net_term *holds;
 };
 
-struct net_measure { /* what the user wants to know of each marking */
+struct net_measure { /* an integer expression that is evaluated in each marking */
   const char *text;
   const struct net_term *value;
 };
 
-struct net_atom { /* that claims ask about */
+struct net_atom { /* an atomic proposition of a claim */
   const char *text;
   const struct net_term *holds;
 };
 
 struct net_options {
-  bool backward;         /* it is to go backward, too */
+  bool backward;         /* predecessors are needed, too */
   uint32_t counter_bits; /* of places without a proven bound: 8, 16 or 32; 0: 8 */
-  bool is_widened;       /* Cairn has chosen those bits: the shape says so, as its `places` */
+  bool is_widened;       /* Cairn chose that width after an overflow; the shape records it */
   uint32_t n_properties, n_measures;
   const struct net_property *property;
   const struct net_measure *measure;
@@ -41,7 +41,8 @@ struct net_model {
   const struct net *net;
   const struct net_layout *layout;
   const struct fire *fire;
-  const struct net_backward *backward; /* NULL: not asked for */
+  /* NULL: predecessors were not requested or cannot be computed */
+  const struct net_backward *backward;
   const struct net_property *property;
   const struct net_measure *measure;
   uint32_t n_properties;
@@ -50,17 +51,17 @@ struct net_model {
   bool wants_backward;
 };
 
-/* Makes the net run; it is trimmed first, which renumbers, by net_trim(). All in the net's
- * arena. NULL, with a sentence in *why, if it is too large. */
+/* Builds the transition system of a net that net_trim() has processed, in the net's arena.
+ * Returns NULL, with a message in *why, if a marking is too large. */
 struct net_model *net_open(const struct net *, const struct net_options *, const char **why);
 
-/* The same net, with the same questions, and with other counters; 0 bits: as at first. */
+/* Opens the same net and properties again, with counters of `bits` bits (0: the default). */
 struct net_model *net_widen(const struct net_model *, uint32_t bits, const char **why);
 
-/* Why the predecessors of its markings cannot be computed, or NULL. */
+/* Why the predecessors of the net's markings cannot be computed, or NULL if they can. */
 const char *net_why_forward(const struct net *);
 
-/* More claims, which come after those that there are; their atoms are from `atom` on. */
+/* Appends claims and their atoms to the model. The new claims' atom numbers index `atom`. */
 void net_add_claims(struct ts *, const struct net_atom *atom, uint32_t n_atoms,
                     const struct claim *, uint32_t n_claims);
 
@@ -69,13 +70,13 @@ static inline const struct net_model *net_model_of(const struct ts *ts) {
   return (const struct net_model *)ts->self;
 }
 
-/* The same of any ts: NULL if it is no net. */
+/* The model of any ts, or NULL if it is not a net. */
 const struct net_model *net_model_if(const struct ts *);
 
 /* The initial marking, in the net's arena. */
 const uint8_t *net_initial(const struct net_model *);
 
-/* Whether a transition of the text is enabled, for some colours. */
+/* Whether a declared transition is enabled for some binding. */
 bool net_group_enabled(const struct net_model *, uint32_t group, const uint8_t *state);
 
 #endif

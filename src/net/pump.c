@@ -1,10 +1,10 @@
 /* pump.c - firing sequences that prove a place unbounded.
  *
  * If a sequence leads from a marking to a larger one, it can be fired again from there, and so
- * on forever (Karp and Miller). That needs more tokens to do no harm: the sequence must neither
- * reset nor be inhibited by a place that grows, and growth must not enable a transition of a
- * higher rank. A breadth-first search compares each new marking with its ancestors. It has a
- * table of its own, because the searches that answer the user need not keep ancestors.
+ * on forever (Karp and Miller). This requires that the extra tokens do not interfere: the
+ * sequence must neither reset nor be inhibited by a place that grows, and growth must not
+ * enable a transition of a higher priority. A breadth-first search compares each new marking
+ * with its ancestors. It has its own table, because the main search need not keep ancestors.
  */
 #include "net/pump.h"
 
@@ -18,7 +18,8 @@
 
 struct node {
   uint32_t parent, action; /* TS_NONE: the initial marking */
-  uint64_t tokens, least;  /* in counters: of this marking, and the fewest on its path */
+  /* tokens in all counters: in this marking, and the minimum on its path */
+  uint64_t tokens, least;
   uint8_t state[];
 };
 
@@ -28,7 +29,7 @@ struct tree {
   size_t size; /* of a node */
   uint8_t *nodes;
   uint64_t n, room;
-  uint32_t *table; /* node + 1 */
+  uint32_t *table; /* hash table of node numbers plus 1; 0: empty */
   uint64_t slots, work;
 };
 
@@ -57,6 +58,7 @@ static bool meets_growth(const struct net_model *m, const uint8_t *const ends[2]
   return false;
 }
 
+/* Whether transition t is disabled in `state`, and stays so however much the places grow. */
 static bool stays_disabled(const struct net_model *m, const uint8_t *const ends[2],
                            const uint8_t *state, uint32_t t) {
   const struct net_arcs *in = &m->net->in, *below = &m->net->below;
@@ -96,7 +98,7 @@ static uint32_t *slot_of(const struct tree *t, const uint8_t *state) {
   return &t->table[at];
 }
 
-/* For node n. False if memory ran out. */
+/* Reserves memory for node n. False if memory ran out. */
 static bool make_room(struct tree *t) {
   if (t->n == t->room) {
     uint8_t *more = array_grow(t->budget, BUDGET_OTHER, t->nodes, &t->room, t->size);
@@ -114,7 +116,7 @@ static bool make_room(struct tree *t) {
   return t->table != NULL && t->n < INT32_MAX;
 }
 
-/* Node n has its state. False if that is known. */
+/* Adds node n, whose state is already written. False if that state was seen before. */
 static bool add_node(struct tree *t, uint32_t parent, uint32_t action) {
   const struct net_layout *layout = t->model->layout;
   struct node *node = node_at(t, t->n);
@@ -141,7 +143,8 @@ static bool path_repeats(struct tree *t, const struct node *low, const struct no
   return true;
 }
 
-/* Compares the newest node with its ancestors. */
+/* Compares the newest node with its ancestors. If it ends a pump, sets `place` and `n_repeated`
+ * and returns true. */
 static bool ends_pump(struct tree *t, struct pump *pump) {
   const struct node *high = node_at(t, t->n - 1), *low = high;
   for (pump->n_repeated = 1; low->parent != TS_NONE && low->least < high->tokens;

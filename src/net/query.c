@@ -1,4 +1,8 @@
-/* query.c - the same. */
+/* query.c - answers queries about a net from the markings that a search visits.
+ *
+ * Quasi-liveness keeps a list of the transitions that were not enabled yet, and stable marking
+ * one of the places that have not changed yet. Either is decided when its list is empty.
+ */
 #include "net/query.h"
 
 #include "net/fire.h"
@@ -22,12 +26,12 @@ static enum net_answer exhausted(const struct net_query *query) {
   return query->kind == NET_STABLE ? NET_FALSE : NET_TRUE;
 }
 
-/* Tokens of all colours, as everywhere in the contest's questions. */
+/* Sums over all colours, as the Model Checking Contest does. */
 static uint64_t tokens_of(const struct net_queries *q, uint32_t group, const uint8_t *state) {
   return net_group_tokens(q->model->layout, &q->model->net->place_group[group], state);
 }
 
-/* Groups that the marking does not decide stay. Returns their number. */
+/* Keeps the groups that this marking leaves undecided. Returns their number. */
 static uint32_t sieve(const struct net_queries *q, const struct net_query *query,
                       uint32_t *left, uint32_t n_left, const uint8_t *state) {
   uint32_t n = 0;
@@ -97,8 +101,8 @@ static void look(const struct net_queries *q, const struct net_query *query,
   }
 }
 
-/* A place without tokens that change is stable; a transition without any instance left is
- * never enabled. */
+/* The answer that follows from the trimmed net alone, or NET_UNKNOWN. A place whose colours
+ * were all dropped is stable, and a transition with no binding left is never enabled. */
 static enum net_answer answer_at_once(const struct net *net, const struct net_query *query) {
   for (uint32_t i = 0; i < groups_of(net, query); i++)
     if ((query->kind == NET_STABLE ? net->place_group : net->transition_group)[i].n == 0)
@@ -156,7 +160,7 @@ bool net_queries_look(const struct net_queries *q, struct net_findings *f,
   return has_news;
 }
 
-/* Hands out the answers that are known. False: everything is decided. */
+/* Copies the known answers into the queries. False if all are decided. */
 static bool publish(struct net_queries *q) {
   for (uint32_t i = 0; i < q->n; i++)
     if (q->known->of[i].answer != NET_UNKNOWN) {

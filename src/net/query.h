@@ -1,8 +1,8 @@
-/* query.h - questions about all markings of a net, answered while a search visits them.
+/* query.h - queries about all reachable markings, answered during a search.
  *
- * Many questions share one search. Each is decided by the first marking that decides it (a
- * witness, a counterexample), and then costs nothing; what no marking decided has its
- * answer when all have been visited.
+ * Many queries share one search. A query is decided by the first witness or counterexample, and
+ * costs nothing afterwards. The remaining ones are answered once all markings have been
+ * visited.
  */
 #ifndef CAIRN_NET_QUERY_H
 #define CAIRN_NET_QUERY_H
@@ -10,16 +10,16 @@
 #include "net/model.h"
 
 enum net_query_kind {
-  NET_POSSIBLE,    /* some marking has the condition */
-  NET_ALWAYS,      /* all markings have it */
+  NET_POSSIBLE,    /* some marking satisfies the condition */
+  NET_ALWAYS,      /* all markings satisfy it */
   NET_BOUND,       /* the largest value */
-  NET_ONE_SAFE,    /* no place, all its colours together, ever holds two tokens */
-  NET_QUASI_LIVE,  /* every transition is enabled somewhere, for some colours */
-  NET_STABLE,      /* some place, all its colours together, always holds as many tokens */
+  NET_ONE_SAFE,    /* no place ever holds two tokens, summed over its colours */
+  NET_QUASI_LIVE,  /* every transition is enabled in some marking, for some binding */
+  NET_STABLE,      /* some place has a constant token count, summed over its colours */
   NET_LIVE,        /* every transition can always fire again; see terminal.h */
-  NET_FIGURE,      /* of the whole state space; the one who searched knows it */
-  NET_RUNS,        /* no run is accepted by the claim; a search of its own */
-  NET_NOT_ANSWERED /* `why` says why not */
+  NET_FIGURE,      /* a statistic of the state space, passed to net_queries_end() */
+  NET_RUNS,        /* the claim accepts no run; needs its own search */
+  NET_NOT_ANSWERED /* unsupported; `why` gives the reason */
 };
 
 enum net_figure {
@@ -37,23 +37,24 @@ struct net_query {
   enum net_query_kind kind;
   const struct net_term *term;
   const char *why;
-  const struct claim *claim; /* RUNS: over these atoms; its name is the id */
+  const struct claim *claim; /* LTL: a claim over `atom`, named after the id */
   const struct net_atom *atom;
-  bool inverted; /* RUNS: true is the answer if a run is accepted */
+  bool inverted; /* LTL: the answer is true if a run is accepted */
   enum net_figure figure;
   enum net_answer answer;
-  int64_t number; /* the answer NET_NUMBER */
-  uint32_t list;  /* QUASI_LIVE, STABLE: where its groups begin in the lists of the findings */
+  int64_t number; /* the value, if the answer is NET_NUMBER */
+  uint32_t list;  /* QUASI_LIVE, STABLE: where its groups begin in the lists of net_findings */
 };
 
 struct net_finding { /* of one query */
   int64_t number;    /* BOUND: the largest so far */
   uint32_t answer;   /* enum net_answer */
-  uint32_t n_left;   /* groups that QUASI_LIVE and STABLE still look at, ascending */
+  uint32_t n_left;   /* QUASI_LIVE, STABLE: length of the sorted list of undecided groups */
 };
 
-/* What some markings have shown, without pointers: each thread of a search has a copy. After
- * the findings come lists of uint32_t: the open queries, then each query's groups. */
+/* What the visited markings have shown. It has no pointers, so that each thread of a search can
+ * have a copy. The findings are followed by lists of uint32_t: the open queries, then each
+ * query's groups. */
 struct net_findings {
   uint32_t n_open; /* queries that a marking may still decide */
   struct net_finding of[];
@@ -63,27 +64,26 @@ struct net_queries {
   const struct net_model *model;
   struct net_query *query;
   uint32_t n;
-  struct net_findings *known; /* of all searches so far, */
-  size_t bytes;               /* and their size */
-  const uint8_t *initial;     /* the first marking */
+  struct net_findings *known; /* of all searches so far */
+  size_t bytes;               /* the size of *known */
+  const uint8_t *initial;     /* the initial marking */
 };
 
-/* Queries to which no answer is needed from markings are decided at once. All in the net's
- * arena. */
+/* Prepares the queries in the net's arena, and answers those that need no search. */
 void net_queries_begin(struct net_queries *, const struct net_model *, struct net_query *,
                        uint32_t n);
-/* The markings to come are of this model, which is the same net in another layout. */
+/* Switches to another model of the same net, whose layout later markings will have. */
 void net_queries_use(struct net_queries *, const struct net_model *);
-/* A marking that was not there before. False: everything is decided. */
+/* Evaluates the open queries in a new marking. False if all are decided. */
 bool net_queries_visit(struct net_queries *, const uint8_t *state);
-/* The same into a copy of `known`; threads may call it at once. True if that brings a decision
- * nearer, or everything is decided there. */
+/* Like net_queries_visit(), but updates a copy of `known`, so threads may call it concurrently.
+ * True if a query or a group was decided, or if the copy has no open query left. */
 bool net_queries_look(const struct net_queries *, struct net_findings *, const uint8_t *state);
-/* Adds a copy to `known`, any number of times. False: everything is decided. */
+/* Merges a copy into `known`; doing so again is harmless. False if all queries are decided. */
 bool net_queries_merge(struct net_queries *, const struct net_findings *);
-/* What the search for a claim came to: whether a run is accepted. */
+/* Records the result of an LTL query's search: whether its claim accepts a run. */
 void net_queries_found(struct net_queries *, const char *id, bool accepted);
-/* All markings were visited: what is open gets its answer. */
+/* Answers the open queries after all markings have been visited. */
 void net_queries_end(struct net_queries *, const uint64_t figure[NET_FIGURES], bool is_live);
 
 #endif

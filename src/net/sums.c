@@ -1,10 +1,9 @@
-/* sums.c - markings that are never reached because a sum of tokens is too large or too small.
+/* sums.c - rules out predecessors in which a weighted token sum is too large or too small.
  *
- * A weighted sum that no transition makes larger is never above its initial value (farkas.c
- * finds such sums). So a marking before this one, from which a transition takes d off the
- * sum, is not reached if this one is less than d below the initial value. The same with sums
- * that no transition makes smaller: those of the net with its arcs turned round. Sums that
- * never change rule nothing out, going backward no more than forward.
+ * A weighted sum that no transition increases never exceeds its initial value (farkas.c finds
+ * such sums). If a marking's sum is less than d below that value, its predecessor by a
+ * transition that subtracts d is therefore unreachable. The same holds, mirrored, for sums that
+ * no transition decreases, which are found in the reversed net. Constant sums rule nothing out.
  */
 #include "net/sums.h"
 
@@ -22,7 +21,7 @@ struct term { /* a place and its weight, or an action and by how much it changes
 };
 
 struct sum {
-  struct term *place, *action; /* actions by what they change, the most first */
+  struct term *place, *action; /* actions are sorted by amount, largest first */
   uint32_t n_places, n_actions;
   int64_t initial;
   bool rises; /* or else it falls */
@@ -40,7 +39,7 @@ static int most_first(const void *a, const void *b) {
   return (x->amount < y->amount) - (x->amount > y->amount);
 }
 
-/* Weights and tokens are such that no sum is too large for its type. */
+/* Whether the weights are small enough that the sum cannot overflow. */
 static bool is_moderate(const struct net *net, const int64_t *weight) {
   int64_t all = 0;
   for (uint32_t i = 0; i < net->n_places; i++)
@@ -107,8 +106,8 @@ const struct net_sums *net_sums_make(const struct net *net, const struct net *tu
   return sums->n == 0 ? NULL : sums;
 }
 
-/* Whether an action that changes the sum may still lead back. Where they are few, that is found
- * out sooner than the sum. */
+/* False if all actions that change the sum are skipped or disabled. This is tested only where
+ * they are few, so that it is cheaper than evaluating the sum. */
 static bool matters(const struct net_sums *sums, const struct sum *sum, const uint8_t *state,
                     const uint64_t *skip) {
   bool any = 2 * sum->n_actions > sum->n_places;

@@ -1,5 +1,4 @@
-/* sums.h - markings that are never reached because a sum of tokens is too large or too small.
- */
+/* sums.h - rules out predecessors in which a weighted token sum is too large or too small. */
 #ifndef CAIRN_NET_SUMS_H
 #define CAIRN_NET_SUMS_H
 
@@ -7,15 +6,15 @@
 
 struct net_sums;
 
-enum { SUMS_WORDS = 16 }; /* of a bitmap of actions, where there are sums */
+enum { SUMS_WORDS = 16 }; /* words of an action bitmap; nets with more actions get no sums */
 
-/* In the net's arena; `turned`: the same net with its arcs turned round, `backward` its
- * actions. NULL: no sum is known that can rule anything out. */
+/* Finds the sums, in the net's arena. `reversed` is the net with its arcs reversed, and
+ * `backward` has its actions. Returns NULL if no useful sum is found. */
 const struct net_sums *net_sums_make(const struct net *, const struct net *turned,
                                      const struct net_layout *, const struct fire *backward);
 
-/* Adds to the bitmap the actions that lead back from this marking, which is reached, to one
- * that never is. */
+/* Adds to `skip` the actions that lead from this reachable marking back to an unreachable
+ * one. */
 void net_sums_rule_out(const struct net_sums *, const uint8_t *state, uint64_t *skip);
 
 #endif

@@ -1,7 +1,8 @@
-/* survey.c - the same: sums of bytes, for most places are counted in one.
+/* survey.c - token statistics, computed mostly by summing one-byte counters.
  *
- * Every new marking is looked at: of those reached from one marking the first is, 128 places at
- * a time where the processor can, and of the others only what the event changed.
+ * Every new marking is recorded, so this must be fast. The first successor of a marking is
+ * scanned in full, 128 places at a time with AVX2. For its siblings, only the event's changes
+ * are examined.
  */
 #include "net/survey.h"
 
@@ -19,7 +20,7 @@ struct tally { /* of bytes */
   uint32_t most;
 };
 
-/* Bytes [from, to) of a state, one by one. */
+/* The sum and maximum of bytes [from, to), without vector instructions. */
 static struct tally tally_bytes(const uint8_t *state, uint32_t from, uint32_t to) {
   struct tally tally = {0, 0};
   for (uint32_t i = from; i < to; i++) {
@@ -34,7 +35,7 @@ static bool is_wide(void) {
   return __builtin_cpu_supports("avx2");
 }
 
-/* Four vectors at a time as long as there are: the loop itself takes as long as one. */
+/* Takes four vectors per round while possible, since the loop overhead equals that of one. */
 SURVEY_WIDE static struct tally tally_wide(const uint8_t *state, uint32_t from, uint32_t to) {
   enum { BYTES = 32, STEP = 4 * BYTES };
   const __m256i zero = _mm256_setzero_si256();
@@ -91,7 +92,7 @@ void net_survey_begin(struct net_survey *s, const struct net_model *model) {
   s->most.in_marking = s->constant;
 }
 
-/* Slots of more than one byte come first. */
+/* Sums the tokens in slots of more than one byte, which come first, and updates *max. */
 static uint64_t count_wide(const struct net_survey *s, const uint8_t *state, uint32_t *most) {
   const struct net_layout *layout = s->model->layout;
   uint64_t sum = 0;
@@ -104,7 +105,7 @@ static uint64_t count_wide(const struct net_survey *s, const uint8_t *state, uin
   return sum;
 }
 
-/* Notes how many tokens a marking has, and the most in a place. Returns the first. */
+/* Returns the token count of a marking, and updates seen->in_place. */
 static uint64_t survey_all(const struct net_survey *s, struct net_most *seen,
                            const uint8_t *state) {
   enum { FEW = 64 };
@@ -132,13 +133,14 @@ void net_survey_merge(struct net_survey *s, const struct net_most *most) {
   s->most.in_place = most->in_place > s->most.in_place ? most->in_place : s->most.in_place;
 }
 
-/* Places that have no more tokens than before were looked at then. */
+/* Places that gained no tokens were already recorded with the source marking. */
 void net_survey_event(struct net_survey *s, const uint8_t *state, uint32_t action,
                       uint64_t from) {
   const struct net_model *model = s->model;
   uint32_t t = model->fire->transition[action];
   const struct net_arcs *out = &model->net->out;
-  if (net_count_arcs(model->net, &model->net->reset) > 0) { /* growth varies */
+  /* a reset's effect depends on the marking */
+  if (net_count_arcs(model->net, &model->net->reset) > 0) {
     net_survey_state(s, &s->most, state);
     return;
   }

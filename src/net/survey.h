@@ -1,4 +1,4 @@
-/* survey.h - the largest marking that a search came across. */
+/* survey.h - token statistics of a search: the most tokens in one marking and in one place. */
 #ifndef CAIRN_NET_SURVEY_H
 #define CAIRN_NET_SURVEY_H
 
@@ -11,19 +11,20 @@ struct net_most { /* tokens */
 struct net_survey {
   const struct net_model *model;
   uint64_t constant; /* tokens in places that were dropped */
-  bool is_wide;      /* bytes are summed by vector instructions */
+  bool is_wide;      /* counters can be summed with vector instructions */
   struct net_most most;
-  const int64_t *growth; /* [action]: tokens that it puts less those that it takes */
-  uint64_t from;         /* the marking that was looked at last as one to start from, */
-  uint64_t tokens;       /* and how many it has */
+  const int64_t *growth; /* [action]: tokens produced minus tokens consumed */
+  uint64_t from;         /* identifies the source marking of the last event */
+  uint64_t tokens;       /* the token count of that marking */
 };
 
 void net_survey_begin(struct net_survey *, const struct net_model *);
-/* Raises `most`, which is the survey's own or a thread's, to what the marking has. */
+/* Updates `max`, which is the survey's own or a thread's, with a marking. */
 void net_survey_state(const struct net_survey *, struct net_most *most, const uint8_t *state);
+/* Merges a thread's maxima into the survey's. */
 void net_survey_merge(struct net_survey *, const struct net_most *);
-/* The same of a marking reached by this action from one that was looked at, to which the number
- * `from` belongs in all calls. Takes less time for the second and later ones from it. */
+/* Records a marking that `action` reached from an already recorded one, which `from` identifies
+ * consistently across calls. Further successors of the same marking take less time. */
 void net_survey_event(struct net_survey *, const uint8_t *state, uint32_t action,
                       uint64_t from);
 

@@ -1,21 +1,25 @@
-/* tables.c - from a net and its layout to the tables of fire.h. */
+/* tables.c - builds the tables of fire.h from a net and its layout.
+ *
+ * A transition's arcs are combined into one access per slot. The access whose condition holds
+ * least often becomes the watch, and the actions are sorted by it.
+ */
 #include "net/fire.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-/* What a transition wants of a slot, and does to it. */
+/* A transition's condition on one slot (low <= value <= max) and its effect on it. */
 struct need {
   uint32_t slot, low, most;
-  uint32_t by;       /* added, modulo what the slot holds */
-  bool wants, grows; /* grows: tokens are added */
-  bool is_capped;    /* `most` comes from an inhibitor arc */
+  uint32_t by;       /* added, modulo the slot size */
+  bool wants, grows; /* it has an input arc; the value increases */
+  bool is_capped;    /* `max` comes from an inhibitor arc */
   bool is_reset;     /* `by` is added to 0 */
 };
 
-struct order { /* of actions */
+struct order { /* the sort key of an action */
   uint64_t key;
-  uint32_t transition, watch; /* watch: number of the need, or TS_NONE */
+  uint32_t transition, watch; /* watch: unused */
 };
 
 struct tables {
@@ -28,8 +32,9 @@ struct tables {
   struct {
     struct need *at;
     uint32_t n, capacity;
-  } need;                 /* of the transition at hand */
-  uint32_t *need_of_slot; /* [slot]: its number there, if that one is of the slot */
+  } need; /* of the current transition */
+  /* [slot]: its index in `access`, valid if that entry names the slot */
+  uint32_t *need_of_slot;
   struct {
     struct fire_guard *at;
     uint32_t n, capacity;
@@ -52,7 +57,7 @@ struct tables {
   } range;
 };
 
-/* ---- what a transition needs ---- */
+/* ---- the accesses of a transition ---- */
 
 static struct need *need_of(struct tables *t, uint32_t slot) {
   uint32_t i = t->need_of_slot[slot];
@@ -64,8 +69,8 @@ static struct need *need_of(struct tables *t, uint32_t slot) {
   return need;
 }
 
-/* False: it can never be enabled, for it wants two tokens of a unit, or more of a place than
- * it can hold. */
+/* False if the transition can never be enabled: it needs two tokens from a unit, or more than a
+ * place can hold. */
 static bool add_input(struct tables *t, const struct net_arc *arc) {
   struct net_spot spot = t->layout->spot[arc->place];
   const struct net_slot *slot = &t->layout->slot[spot.slot];
@@ -92,7 +97,7 @@ static void add_output(struct tables *t, const struct net_arc *arc) {
   need_of(t, spot.slot)->by += is_unit ? spot.value : arc->weight;
 }
 
-/* Such a place has a counter. False: it can never be enabled. */
+/* The arc's place always has a counter. False if the transition can never be enabled. */
 static bool add_inhibitor(struct tables *t, const struct net_arc *arc) {
   const uint32_t slot = t->layout->spot[arc->place].slot;
   if (arc->weight > t->layout->slot[slot].most)
@@ -103,6 +108,7 @@ static bool add_inhibitor(struct tables *t, const struct net_arc *arc) {
   return arc->weight > need->low;
 }
 
+/* Fills t->access for a transition. False if it can never be enabled. */
 static bool gather(struct tables *t, uint32_t transition) {
   const struct net *net = t->net;
   t->need.n = 0;
@@ -124,9 +130,9 @@ static bool gather(struct tables *t, uint32_t transition) {
   return true;
 }
 
-/* ---- who watches ---- */
+/* ---- choosing the watch ---- */
 
-/* A guess how often the slot has what the transition wants, in parts of 1000. */
+/* Estimates how often the slot satisfies an input arc, in thousandths. */
 static uint32_t often(const struct net_slot *slot) {
   if (slot->is_unit)
     return 1000 / slot->n_places;
@@ -157,7 +163,8 @@ static int by_key(const void *left, const void *right) {
   return a->transition < b->transition ? -1 : a->transition > b->transition;
 }
 
-/* Actions in order. The key says which slot watches, and at which value. */
+/* Sorts the transitions that can be enabled by watching slot, then by value. Those without an
+ * input place have key 0 and come first. */
 static void order_actions(struct tables *t) {
   struct fire *f = t->fire;
   t->order = ARENA_ARRAY(t->net->arena, t->net->n_transitions, struct order);
@@ -225,7 +232,8 @@ static void add_effect(struct tables *t, struct fire_action *a, const struct nee
   }
 }
 
-/* The first need watches; a counter that is to hold more than one token is a guard too. */
+/* The first access is the watch. For a counter, the watch only tests for non-zero, so a
+ * stricter condition is added again as an ordinary guard. */
 static void add_action(struct tables *t, struct fire_action *a, const struct order *order) {
   gather(t, order->transition);
   sort_needs(t);
@@ -252,8 +260,8 @@ static void add_action(struct tables *t, struct fire_action *a, const struct ord
 
 /* ---- ranges ---- */
 
-/* Where the actions of a slot begin, by value from `from` up to `to`. *at: the first
- * action; moved after the last. */
+/* Appends the start of the slot's range of actions for each value, and the end of the last
+ * range. *at is the slot's first action, and is advanced past its last. */
 static void add_ranges(struct tables *t, uint32_t slot, uint32_t values, uint32_t *at) {
   const struct fire *f = t->fire;
   for (uint32_t v = 0; v <= values; v++) {
@@ -275,7 +283,7 @@ static void range_units(struct tables *t, uint32_t *at) {
   for (uint32_t i = 0; i < t->layout->n_slots; i++) {
     const struct net_slot *slot = &t->layout->slot[i];
     if (slot->bytes == 1 && !slot->is_unit)
-      break; /* the others are counters of one byte */
+      break; /* only one-byte counters follow */
     if (!watches(t, i, *at))
       continue;
     f->n_wide += slot->bytes > 1;
@@ -314,7 +322,7 @@ static void range_counters(struct tables *t, uint32_t *at) {
   f->counter = counter;
 }
 
-/* A first element that nobody uses: then no table is a null pointer. */
+/* Gives each table an unused first element, so that none is a null pointer. */
 static void begin_tables(struct tables *t) {
   struct arena *arena = t->net->arena;
   *ARENA_PUSH(arena, &t->guard) = (struct fire_guard){.span = 255};

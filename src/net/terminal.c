@@ -5,6 +5,8 @@
 
 #include <string.h>
 
+/* Fills the list with all transitions if the check `when` is wanted, and empties it
+ * otherwise. */
 static void list_all(const struct terminal *t, struct terminal_unseen *unseen, unsigned when) {
   unseen->n = (t->asked & when) != 0 ? t->model->net->n_transition_groups : 0;
   for (uint32_t i = 0; i < unseen->n; i++)

@@ -11,7 +11,7 @@
 
 enum { TERMINAL_SOUND = 1, TERMINAL_LIVE = 2, TERMINAL_REVERSIBLE = 4 };
 
-struct terminal_unseen { /* transitions of the text that no marking so far enables, ascending */
+struct terminal_unseen { /* declared transitions that no marking has enabled yet, ascending */
   uint32_t *group, n;
 };
 
@@ -19,21 +19,23 @@ struct terminal {
   const struct net_model *model;
   unsigned asked;
   const uint8_t *initial;
-  struct terminal_unseen anywhere, here; /* in all markings; in the component */
-  bool has_final, has_initial;           /* the component */
+  struct terminal_unseen anywhere, here; /* in all markings; in the current component */
+  bool has_final, has_initial; /* the current component has such a marking, or needs none */
 };
 
-/* In the net's arena. */
+/* Prepares the checks in `checks`, a set of TERMINAL_ flags. Allocates in the net's arena. */
 void terminal_open(struct terminal *, const struct net_model *, unsigned asked);
 
-/* A marking of the current terminal component. */
+/* Adds a marking of the current terminal component. */
 void terminal_add(struct terminal *, const uint8_t *state);
-/* Ends that component. Returns the index of its flaw (enum ts_flaw), or TS_NONE. */
+/* Ends that component. Returns the error index of its flaw (see enum ts_flaw), or TS_NONE. */
 uint32_t terminal_judge(struct terminal *);
 
-/* Any reachable marking. False: no more are needed. */
+/* Records the transitions that a reachable marking enables. False if no more markings are
+ * needed. */
 bool terminal_survey(struct terminal *, const uint8_t *state);
-/* After all of them: the index of a dead transition that makes the net unsound, or TS_NONE. */
+/* After all markings: the error index for a dead transition, which makes the net unsound, or
+ * TS_NONE. */
 uint32_t terminal_judge_all(const struct terminal *);
 
 #endif

@@ -1,25 +1,26 @@
-/* trim.c - dropping transitions that can never fire and places that never change.
+/* trim.c - removes transitions that can never fire and places that never change.
  *
- * A place is dead as long as no live transition puts tokens into it and it has none; a
- * transition with a dead input place is dead. What is left when this is taken to its end
- * (a worklist, so in linear time) may fire as far as this can tell. A place whose tokens no
- * live transition changes is constant: the arcs to it always hold, or kill their
- * transition. One round of each may make work for the other, so they take turns; whenever
- * one stops, what is left is right. Inhibitor arcs are assumed to let a transition fire unless
- * their place is constant.
+ * A place may be marked if it is marked initially or is an output of a live transition. A
+ * transition is live, meaning that it may fire, if all its input places may be marked. A
+ * worklist finds this fixed point in linear time. A place that no live transition changes is
+ * constant, so each of its arcs is either always satisfied or disables its transition for good.
+ * Each of these two analyses can improve the other, so they alternate; the result is sound
+ * after any round. Inhibitor arcs are assumed to let a transition fire unless their place is
+ * constant.
  */
 #include "net/net.h"
 
 #include <string.h>
 
-/* Rounds at most: each is linear, and few nets need three. */
+/* Maximum number of rounds. Each takes linear time, and few nets need three. */
 #define TRIM_ROUNDS 20
 
 struct trim {
   struct net *net;
-  bool *live, *marked;            /* [transition], [place]: may fire, may hold tokens */
-  bool *changes;                  /* [place] */
-  uint32_t *first, *next, *waits; /* input arcs by place, and dead inputs by transition */
+  bool *live, *marked; /* [transition], [place]: may fire, may hold tokens */
+  bool *changes;       /* [place] */
+  /* lists of input arcs by place; [transition]: inputs not yet marked */
+  uint32_t *first, *next, *waits;
   uint32_t *queue;
 };
 
@@ -48,7 +49,8 @@ static void fire(struct trim *t, uint32_t transition, uint32_t *n) {
     mark(t, net->out.at[k].place, n);
 }
 
-/* `owner`: of each input arc, its transition. */
+/* Computes `live` and `marked` without the disabled transitions. `owner` has the transition of
+ * each input arc. */
 static void find_live(struct trim *t, const bool *barred, const uint32_t *owner) {
   const struct net *net = t->net;
   uint32_t n = 0;
@@ -70,7 +72,7 @@ static void find_live(struct trim *t, const bool *barred, const uint32_t *owner)
 
 /* ---- what changes ---- */
 
-/* Both rows ascend by place. */
+/* Marks the places that a transition changes, by merging its sorted rows of arcs. */
 static void note_changes(struct trim *t, uint32_t transition) {
   const struct net *net = t->net;
   uint32_t a = net->in.start[transition], a_end = net->in.start[transition + 1];
@@ -88,7 +90,8 @@ static void note_changes(struct trim *t, uint32_t transition) {
     t->changes[net->reset.at[k].place] = true;
 }
 
-/* Bars live transitions that want more of a constant place than it has, or less. */
+/* Disables the live transitions that need more tokens in a constant place than it has, or
+ * fewer. True if there were any. */
 static bool bar(struct trim *t, bool *barred) {
   const struct net *net = t->net;
   bool any = false;
@@ -111,7 +114,7 @@ static bool bar(struct trim *t, bool *barred) {
   return any;
 }
 
-/* ---- what is left ---- */
+/* ---- compacting the net ---- */
 
 static void keep_places(struct trim *t, uint32_t *number) {
   struct net *net = t->net;
@@ -142,7 +145,7 @@ static void keep_arcs(const struct trim *t, struct net_arcs *arcs, const uint32_
     uint32_t from = arcs->start[i], to = arcs->start[i + 1];
     if (!t->live[i])
       continue;
-    arcs->start[kept++] = n; /* never beyond what was read: kept <= i */
+    arcs->start[kept++] = n; /* overwrites only entries already read: kept <= i */
     for (uint32_t k = from; k < to; k++)
       if (number[arcs->at[k].place] != TS_NONE)
         arcs->at[n++] = (struct net_arc){number[arcs->at[k].place], arcs->at[k].weight};
