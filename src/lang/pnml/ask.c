@@ -1,4 +1,4 @@
-/* ask.c - the same: names to terms. */
+/* ask.c - resolves the names of places and transitions, and constructs terms. */
 #include "lang/pnml/ask.h"
 
 #include <string.h>
@@ -56,6 +56,7 @@ const struct net_term *ask_binary(struct ask *a, enum net_term_kind kind,
   return term;
 }
 
+/* A term over n consecutive places or transitions. */
 static struct net_term *over(struct ask *a, enum net_term_kind kind, uint32_t first,
                              uint32_t n) {
   struct net_term *term = make(a, kind);

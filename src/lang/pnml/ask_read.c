@@ -1,4 +1,4 @@
-/* ask_read.c - expressions over markings, as the command line gives them.
+/* ask_read.c - a recursive-descent parser for the command line's expressions over markings.
  *
  *   or      = and { ("||" | "or") and }
  *   and     = not { ("&&" | "and") not }
@@ -10,16 +10,16 @@
  *           | "fireable" "(" transition ")" | "bounded" "(" integer ")"
  *   place, transition = name | "id" "(" name ")"
  *
- * A name with a colour looks like a comparison: "eat<3>". It is read as a name if what
- * is there up to the ">", without blanks, is the name of a place or transition, or can be
- * nothing else, for a comparison is not compared again.
+ * Names with other characters are quoted. A name with a colour, "eat<3>", looks like a
+ * comparison. It is read as a name if the text up to the ">" has no blanks and either names a
+ * node or has the form of a colour; comparisons cannot be chained anyway.
  */
 #include "lang/pnml/ask.h"
 
 #include <ctype.h>
 #include <string.h>
 
-/* Parentheses and signs, one in the other. */
+/* The maximum nesting depth of parentheses and unary operators. */
 #define ASK_DEEP 200u
 
 struct parse {
@@ -44,14 +44,15 @@ static void skip_blanks(struct parse *p) {
     p->at++;
 }
 
-/* In UTF-8, the symbols of logic, quotes and special spaces begin with one of three bytes. */
+/* Non-ASCII bytes belong to names, except the three that begin logic symbols, quotes and
+ * special spaces in UTF-8. */
 static bool is_of_name(char c) {
   const unsigned char byte = (unsigned char)c;
   return isalnum(byte) || c == '_' || c == '.' ||
          (byte >= 0x80 && byte != 0xC2 && byte != 0xE2 && byte != 0xEF);
 }
 
-/* Takes a symbol, or a word on its own. */
+/* Consumes a symbol or a whole word, if it comes next. */
 static bool take(struct parse *p, const char *text) {
   size_t n = strlen(text);
   skip_blanks(p);
@@ -87,7 +88,7 @@ static const char *read_quoted(struct parse *p) {
   return name_to(p, from, to);
 }
 
-/* Whether this can only be the colours of a name. */
+/* Whether the text between "<" and ">" has the form of a colour. */
 static bool is_colour(const char *from, const char *to) {
   const char *at = from;
   while (at < to && (is_of_name(*at) || *at == ',' || *at == '='))
@@ -118,6 +119,7 @@ static const char *read_name(struct parse *p) {
   return name_to(p, from, to);
 }
 
+/* Reports an unknown name, with a suggestion if there is one. Returns NULL. */
 static const struct net_term *wrong_name(struct parse *p, const char *from, const char *kind,
                                          const char *name, const struct net_group *group,
                                          uint32_t n) {
@@ -137,6 +139,7 @@ static const struct net_term *wrong_name(struct parse *p, const char *from, cons
   return NULL;
 }
 
+/* An id as the user must type it: in quotes if necessary. */
 static const char *as_typed(struct parse *p, const char *id) {
   const char *at = id;
   while (is_of_name(*at))
@@ -146,7 +149,7 @@ static const char *as_typed(struct parse *p, const char *id) {
              : arena_printf(p->ask->arena, strchr(id, '"') == NULL ? "\"%s\"" : "'%s'", id);
 }
 
-/* The one node that a word means, or NAMES_NONE; if there are several, after an error. */
+/* The only declared node with this name or id, or NAMES_NONE. Several matches are an error. */
 static uint32_t only_node(struct parse *p, const char *from, const char *word, bool by_id,
                           bool is_place) {
   enum { SHOWN = 8 };
@@ -169,7 +172,8 @@ static uint32_t only_node(struct parse *p, const char *from, const char *word, b
   return NAMES_NONE;
 }
 
-/* Its tokens, or whether it is enabled. */
+/* The term for a place's tokens, or for whether a transition is enabled. NULL after an
+ * error. */
 static const struct net_term *node_named(struct parse *p, const char *from, const char *name,
                                          bool by_id, bool is_place) {
   const struct net *net = p->ask->net;
@@ -196,7 +200,7 @@ static const struct net_term *node_named(struct parse *p, const char *from, cons
                     is_place ? net->n_place_groups : net->n_transition_groups);
 }
 
-/* NULL if there is none. */
+/* Reads `name` or `id(name)`. NULL if neither comes next. */
 static const char *read_reference(struct parse *p, bool *by_id) {
   const char *from = p->at;
   *by_id = take(p, "id") && take(p, "(");
@@ -284,7 +288,7 @@ static const struct net_term *read_unary(struct parse *p) {
 
 typedef const struct net_term *read_operand(struct parse *);
 
-/* Operands with one of two operators between them, from the left. */
+/* Reads operands separated by either of two left-associative operators. */
 static const struct net_term *read_chain(struct parse *p, read_operand *operand,
                                          const char *const operator[2],
                                          const enum net_term_kind kind[2]) {
@@ -315,7 +319,7 @@ static const struct net_term *read_compare(struct parse *p) {
   static const struct {
     const char *text;
     enum net_term_kind kind;
-    bool turned; /* operands change places */
+    bool turned; /* the operands are exchanged */
   } operators[] = {{"<=", NET_LE, false}, {"<", NET_LT, false},  {">=", NET_LE, true},
                    {">", NET_LT, true},   {"==", NET_EQ, false}, {"=", NET_EQ, false},
                    {"!=", NET_NE, false}};

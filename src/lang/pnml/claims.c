@@ -1,4 +1,4 @@
-/* claims.c - the same: conditions on markings are the atoms. */
+/* claims.c - reads the claims of a net, with conditions on markings as their atoms. */
 #include "lang/pnml/claims.h"
 
 struct reading {
@@ -13,7 +13,7 @@ static bool add_atom(void *context, struct diag *diag, const struct source *text
                      struct span span) {
   struct reading *r = context;
   (void)span;
-  (void)diag; /* that of the questions */
+  (void)diag; /* the scope has the same one */
   const struct net_term *term = ask_read(r->ask, text);
   if (term != NULL)
     *ARENA_PUSH(r->ask->arena, &r->atoms) = (struct net_atom){text->text, term};

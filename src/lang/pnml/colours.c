@@ -1,19 +1,19 @@
-/* colours.c - the same: per place a table of all colours, and chained tables by mask.
+/* colours.c - per place, a hash table of all its colours and the indices of the active ones.
  *
- * An index of a place is a table of chains over the positions of its active colours, in
- * the order in which they became active, newest first. Tables double as they fill.
+ * An index is a chained hash table on the masked cells, with the newest colour first in each
+ * chain. Tables double as they fill.
  */
 #include "lang/pnml/colours.h"
 
 #include <string.h>
 
-struct entry { /* an active colour in an index: the next one of its chain */
+struct entry { /* an active colour in an index, and the next position in its chain */
   uint32_t colour, next;
 };
 
 struct index {
   uint64_t mask;
-  uint32_t *head; /* [room]: positions in `entry`, or COLOURS_NONE */
+  uint32_t *head; /* [n_buckets]: positions in `at`, or COLOURS_NONE */
   uint32_t room;
   struct entry *at;
   uint32_t n, capacity;
@@ -21,7 +21,7 @@ struct index {
 
 struct colours_table {
   uint32_t n_cells;
-  uint32_t *slot; /* [room]: colour numbers, or COLOURS_NONE: all colours of the place */
+  uint32_t *slot; /* [n_slots]: numbers of the place's colours, or COLOURS_NONE */
   uint32_t n, room;
   struct {
     struct index *at;
@@ -143,6 +143,7 @@ void colours_activate(struct colours *c, uint32_t number) {
   }
 }
 
+/* The first position in a chain, from `position` on, whose colour matches `cell`. */
 static uint32_t search(const struct colours *c, uint32_t place, uint32_t index_number,
                        uint32_t position, const uint32_t *cell) {
   const struct colours_table *t = &c->table[place];

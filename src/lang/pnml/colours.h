@@ -1,10 +1,10 @@
-/* colours.h - the colours that each place may hold, found one after the other.
+/* colours.h - the colours that each place may hold, as unfolding discovers them.
  *
- * A colour of a place is a row of cells, and gets a number, counted over all places. It is
- * possible once some transition may put it there (or the initial marking does), and active
- * once its consequences are being worked out: unfold.c makes them active one by one. A
- * lookup asks for the active colours of a place whose cells in a mask have given values;
- * the masks are announced before the first colour comes.
+ * A colour of a place is a row of cells, and has a number that is unique over all places. It is
+ * possible once the initial marking or some transition may put it there. It is active once
+ * unfold.c has taken it from the queue to derive its consequences. An index finds the active
+ * colours of a place that have given values in the cells of a mask. All indices must be created
+ * before the first colour is activated.
  */
 #ifndef CAIRN_LANG_PNML_COLOURS_H
 #define CAIRN_LANG_PNML_COLOURS_H
@@ -28,7 +28,7 @@ struct colours {
     uint32_t n, capacity;
   } all;
   struct {
-    uint32_t *at; /* possible ones in the order in which they became so */
+    uint32_t *at; /* the possible colours, in order of discovery */
     uint32_t n, capacity;
   } queue;
   struct colours_table *table; /* [place] */
@@ -36,19 +36,18 @@ struct colours {
 
 void colours_open(struct colours *, const struct symmetric_net *);
 
-/* The index by the cells in the mask, made if need be: a number for colours_first(). */
+/* Returns the number of the place's index on the cells in `mask`, creating it if needed. */
 uint32_t colours_index(struct colours *, uint32_t place, uint64_t mask);
 
-/* The colour's number, made if need be. */
+/* Returns the number of a colour, creating it if needed. */
 uint32_t colours_number(struct colours *, uint32_t place, const uint32_t *cell);
-/* Marks it as possible and queues it, if it is not yet. */
+/* Marks a colour as possible and queues it, unless it already is. */
 void colours_mark(struct colours *, uint32_t number);
-/* Enters it in the indices of its place. */
+/* Enters a colour into the indices of its place. */
 void colours_activate(struct colours *, uint32_t number);
 
-/* The active colours whose cells in the index's mask are those of `cell`: the first
- * position, and the one after another; COLOURS_NONE at the end. Meanwhile no
- * colour may become active. */
+/* Iterate over the active colours that agree with `cell` on the index's mask. Both return a
+ * position, or COLOURS_NONE at the end. No colour may be activated during an iteration. */
 uint32_t colours_first(const struct colours *, uint32_t place, uint32_t index,
                        const uint32_t *cell);
 uint32_t colours_next(const struct colours *, uint32_t place, uint32_t index, uint32_t position,

@@ -1,9 +1,9 @@
-/* conditions.c - the conditions of transitions. */
+/* conditions.c - reads the guards of transitions: comparisons and Boolean operators. */
 #include "lang/pnml/reader.h"
 
 #include <string.h>
 
-/* The most operands of one "and" or "or": they make a tree of that depth. */
+/* Maximum operands of one "and" or "or", which become a tree of that depth. */
 #define CONDITIONS_WIDE 5000u
 
 static const struct {
@@ -82,7 +82,8 @@ static const struct symmetric_condition *compare(struct reader *r, const struct 
   return condition;
 }
 
-/* "and" and "or" take any number of operands, from the left. */
+/* Reads a Boolean operator. "and" and "or" take any number of operands, and associate to the
+ * left. */
 static const struct symmetric_condition *join(struct reader *r, const struct xml_node *node,
                                               enum symmetric_condition_kind kind,
                                               struct symmetric_transition *transition) {

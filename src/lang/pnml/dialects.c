@@ -1,6 +1,6 @@
-/* dialects.c - what the names in the files of net editors mean. See dialects.h.
+/* dialects.c - the table of names that net editors use. See dialects.h.
  *
- * A name without a row is reported to the user, so a row that MEANS_NOTHING is a claim that the
+ * A name without a row is reported to the user, so a row with MEANS_NOTHING asserts that the
  * name has no influence on which transitions can fire. Rates and probabilities have none.
  */
 #include "lang/pnml/dialects.h"
@@ -12,7 +12,7 @@ enum {
   NODES = IN_PLACE | IN_TRANSITION,
   ANYWHERE = IN_ROOT | IN_NET | NODES | IN_ARC | IN_LABEL | IN_FINALS | IN_REFERENCE,
   HIGH_LABEL = IN_LABEL | IN_HIGH,
-  HEAD_BYTES = 1000 /* in which the root element begins */
+  HEAD_BYTES = 1000 /* the root element must begin within these */
 };
 
 static const struct dialect table[] = {
@@ -271,7 +271,7 @@ static bool begins_with(const struct source *source, const char *root) {
   return memmem(source->text, head, root, strlen(root)) != NULL;
 }
 
-/* TAPAAL's own files have the root element of PNML; elsewhere that outweighs the extension. */
+/* A <pnml> root overrides the extension, except for TAPAAL, whose own format has that root. */
 const char *dialect_other_format(const struct source *source) {
   const char *dot = strrchr(source->name, '.');
   const struct dialect *row = dot == NULL ? NULL : dialect_find(AS_FORMAT, dot);

@@ -1,39 +1,38 @@
-/* dialects.h - what the names in the files of net editors mean. All of it is one table. */
+/* dialects.h - a table of the names that net editors use in their files, and their meanings. */
 #ifndef CAIRN_LANG_PNML_DIALECTS_H
 #define CAIRN_LANG_PNML_DIALECTS_H
 
 #include "base/source.h"
 
-enum dialect_where {              /* what a name is */
-                     IN_ROOT = 1, /* an element or attribute in <pnml>, */
-                     IN_NET = 2,  /* in a net or page, */
+enum dialect_where {              /* where a name occurs: a set of these flags */
+                     IN_ROOT = 1, /* an element or attribute in <pnml> */
+                     IN_NET = 2,  /* in a net or page */
                      IN_PLACE = 4,
                      IN_TRANSITION = 8,
                      IN_ARC = 16,
-                     IN_LABEL = 32,  /* in a label that is read, */
-                     IN_FINALS = 64, /* in the list of final markings, */
-                     IN_TOOL = 128,  /* in the <toolspecific> of a tool that is read; a
-                                        <property> has its key */
+                     IN_LABEL = 32,  /* in a label that is read */
+                     IN_FINALS = 64, /* in the list of final markings */
+                     /* in a known <toolspecific>, or the key of a <property> there */
+                     IN_TOOL = 128,
                      IN_REFERENCE = 256,
-                     IN_TEXT = 512,  /* in the value of a label, */
-                     IN_HIGH = 1024, /* in a high-level label, */
-                     IN_TERM = 2048, /* anywhere in its structure, */
-                     AS_TOOL = 4096, /* the name of a tool, */
+                     IN_TEXT = 512,  /* in the value of a label */
+                     IN_HIGH = 1024, /* in a high-level label */
+                     IN_TERM = 2048, /* anywhere in the <structure> of such a label */
+                     AS_TOOL = 4096, /* the name of a tool */
                      AS_NET_TYPE = 8192,
                      AS_ARC_TYPE = 16384,
                      AS_NODE_TYPE = 32768,
-                     AS_SPACE = 65536,  /* the beginning of a namespace, */
-                     AS_FORMAT = 131072 /* the extension of another format, or the start of its
-                                          root element */
+                     AS_SPACE = 65536, /* the prefix of a namespace */
+                     /* the extension or root element of another file format */
+                     AS_FORMAT = 131072
 };
 
 enum dialect_meaning {
   MEANS_NOTHING,    /* decoration, with all that it contains */
-  MEANS_UNMODELLED, /* behaviour that Cairn does not model, unless its value is the harmless one
-                     */
+  MEANS_UNMODELLED, /* behaviour that Cairn does not model, unless its value is harmless */
   MEANS_REFUSED,
-  MEANS_STRUCTURE, /* read by its name, by code that reports what it does not know */
-  MEANS_PART,      /* read by its name; its contents are in `inside` */
+  MEANS_STRUCTURE, /* read by name, by code that reports unknown contents itself */
+  MEANS_PART,      /* read by name; its contents are looked up in `inside` */
   MEANS_TOOL,
   MEANS_PAGE,
   MEANS_PLACE,
@@ -57,14 +56,14 @@ enum dialect_meaning {
 
 struct dialect {
   unsigned where;
-  const char *name; /* of an attribute: after "@" */
+  const char *name; /* attributes begin with "@" */
   enum dialect_meaning meaning;
-  unsigned inside;      /* where its attributes and children are; 0: they are not looked up */
-  const char *what;     /* for messages */
-  const char *harmless; /* values, each between two "|" */
+  unsigned inside;  /* the context of its attributes and children; 0: they are not looked up */
+  const char *what; /* for messages */
+  const char *harmless; /* values without effect, each enclosed in "|" */
 };
 
-/* The row of an element or a word, or of an attribute; NULL: there is none. */
+/* The row for an element or keyword, or for an attribute. NULL if there is none. */
 const struct dialect *dialect_find(unsigned where, const char *name);
 const struct dialect *dialect_find_attribute(unsigned where, const char *name);
 /* The row after `row` (NULL: the first) with this meaning. Earlier rows take precedence. */
@@ -73,7 +72,7 @@ const struct dialect *dialect_next(const struct dialect *row, unsigned where,
 
 /* True if the <toolspecific> of this tool, which may be NULL, holds nothing that is read. */
 bool dialect_is_opaque(const char *tool);
-/* The tool, if the file is a net in another format than PNML; else NULL. */
+/* The name of the tool if the file is a net in a format other than PNML; otherwise NULL. */
 const char *dialect_other_format(const struct source *);
 
 #endif

@@ -1,7 +1,7 @@
-/* instances.c - the same.
+/* instances.c - evaluates inscriptions under a binding, and builds the unfolded net.
  *
- * Inscriptions are evaluated here: rows under a binding become colours with numbers of
- * tokens, rows of one colour are added up, and what is less than one token falls away.
+ * Each row of an inscription yields colours with token counts. The counts of one colour are
+ * added, and a colour whose total is not positive is dropped.
  */
 #include "lang/pnml/instances.h"
 
@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The most places, and the most transitions. */
+/* The maximum number of unfolded places, and of transitions. */
 #define INSTANCES_MOST (1u << 26)
 
 void instances_open(struct instances *b, const struct symmetric_net *net, struct diag *diag) {
@@ -34,7 +34,7 @@ static void add_arc(struct instances *b, struct colours *c, uint32_t place,
       (struct instances_arc){colours_number(c, place, cell), weight};
 }
 
-/* One row: cells that are `all` take every value, as the wheels of a counter. */
+/* Adds the arcs of one row. Cells that are `all` run through every combination of values. */
 static void add_row(struct instances *b, struct colours *c, uint32_t place,
                     const struct symmetric_row *row, const uint32_t *binding) {
   uint32_t n = b->net->place[place].sort->n_cells, cell[SYMMETRIC_CELLS];
@@ -59,7 +59,7 @@ static int by_colour(const void *left, const void *right) {
   return a->colour < b->colour ? -1 : a->colour > b->colour;
 }
 
-/* Adds up arcs of one colour from `from` on; none stays that is not above 0. */
+/* Merges the arcs of equal colour from `from` on, and drops those without a positive weight. */
 static void merge(struct instances *b, uint32_t from) {
   struct instances_arc *arc = b->arc.at;
   if (b->arc.n > from + 1)
@@ -75,7 +75,7 @@ static void merge(struct instances *b, uint32_t from) {
   b->arc.n = n;
 }
 
-/* The arcs of one side under a binding, in the arena. */
+/* Evaluates the input or output arcs under a binding. The result is in the arena. */
 static const struct instances_arc *evaluate(struct instances *b, struct colours *c,
                                             const struct symmetric_arcs *arcs,
                                             const uint32_t *binding, uint32_t *n) {
@@ -130,7 +130,7 @@ void instances_transition(struct instances *b, struct colours *c, uint32_t trans
 
 /* ---- names ---- */
 
-/* Appends a value; cut where there is no more room. */
+/* Appends the name of a value, truncating at `size`. */
 static void name_value(char *text, size_t size, const struct symmetric_sort *sort,
                        uint32_t value) {
   size_t used = strlen(text);
@@ -184,7 +184,7 @@ static const char *transition_name(const struct instances *b, const char *name,
   return arena_text(b->net->arena, text, strlen(text));
 }
 
-/* Names where they differ, else ids. */
+/* Unfolded nodes are named after the declared names if those are unique, else after the ids. */
 static bool place_names_differ(const struct symmetric_net *net) {
   struct names seen = {.arena = net->arena};
   for (uint32_t i = 0; i < net->n_places; i++)
@@ -235,7 +235,7 @@ static bool too_large(struct instances *b, struct span span, const char *what,
   return false;
 }
 
-/* Places in order; number[colour] is where each went. */
+/* Creates the places in sorted order, and sets number[colour] to each colour's place. */
 static bool make_places(struct instances *b, struct colours *c, struct net *net,
                         uint32_t *number) {
   struct arena *arena = b->net->arena;
@@ -336,7 +336,8 @@ static void make_groups(struct instances *b, struct net *net) {
   }
 }
 
-/* By place of the text: the colour of those with special arcs, which may never get a token. */
+/* Returns, by declared place, the colour of each place with special arcs. It is created here if
+ * the place can never get a token. */
 static uint32_t *special_colours(const struct instances *b, struct colours *c) {
   const uint32_t none[1] = {0};
   uint32_t *colour = ARENA_ARRAY(b->net->arena, b->net->n_places, uint32_t);

@@ -1,4 +1,5 @@
-/* instances.h - the net that unfolding builds: transitions by binding, then names and order. */
+/* instances.h - collects the instances of transitions, and builds the unfolded net from
+ * them. */
 #ifndef CAIRN_LANG_PNML_INSTANCES_H
 #define CAIRN_LANG_PNML_INSTANCES_H
 
@@ -11,7 +12,7 @@ struct instances_arc {
   int64_t weight;
 };
 
-struct instances_instance { /* of a transition */
+struct instances_instance { /* a transition with one binding of its variables */
   uint32_t transition;
   uint32_t n_in, n_out;
   const uint32_t *binding;
@@ -26,22 +27,24 @@ struct instances {
     struct instances_instance *at;
     uint32_t n, capacity;
   } instance;
-  struct { /* scratch: arcs of the binding at hand */
+  struct { /* scratch: arcs of the current binding */
     struct instances_arc *at;
     uint32_t n, capacity;
   } arc;
 };
 
 void instances_open(struct instances *, const struct symmetric_net *, struct diag *);
-/* The colours of the initial marking, as possible ones. */
+/* Evaluates the initial marking, and marks its colours as possible. */
 void instances_initial(struct instances *, struct colours *);
-/* Adds a transition for a binding, and marks the colours that it puts out as possible. */
+/* Adds the instance for a binding, and marks its output colours as possible. Sets `failed` if
+ * there are too many places or transitions. */
 void instances_transition(struct instances *, struct colours *, uint32_t transition,
                           const uint32_t *binding);
-/* The whole, in the order of the text and of the colours. NULL after an error. */
+/* Builds the net, with its nodes sorted by declaration and then by colour. NULL after an
+ * error. */
 struct net *instances_net(struct instances *, struct colours *);
 
-/* The value of a cell, which is no `all`, under a binding. */
+/* The value of a cell under a binding. The cell must not be `all`. */
 uint32_t instances_value(const struct symmetric_cell *, const uint32_t *binding);
 
 #endif

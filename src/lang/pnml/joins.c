@@ -1,6 +1,8 @@
-/* joins.c - the same: checks as early as they can be done, then what is bound by an
- * equation, then the row with the fewest unknown cells, and values one by one only where
- * nothing else binds them.
+/* joins.c - a greedy planner for the bindings of a transition.
+ *
+ * Each conjunct is checked as soon as its variables are bound. The next step is an assignment
+ * from an equation if there is one, or else a join with the row that has the fewest unknown
+ * cells. Only variables that nothing else binds are enumerated.
  */
 #include "lang/pnml/joins.h"
 
@@ -8,8 +10,8 @@
 
 /* ---- atoms and conjuncts ---- */
 
-/* Where nothing is taken away, each row asks for its tokens. A row with `all` asks for
- * many colours, and binds nothing. */
+/* Each row of an arc is required, unless the arc has a subtraction. Rows with `all` or a
+ * partition do not determine a colour, so they bind nothing. */
 static void add_atoms(struct joins_transition *t, struct arena *arena,
                       const struct symmetric_arc *arc, uint32_t n_cells) {
   for (uint32_t i = 0; i < arc->sum.n; i++)
@@ -114,6 +116,8 @@ static bool add_assignment(struct joining *p) {
   return false;
 }
 
+/* Joins the best remaining atom: a fully bound one, or else one with some known cell, and with
+ * the fewest unbound variables. False if none is left. */
 static bool add_join(struct joining *p) {
   uint32_t best = JOINS_NO_ATOM;
   int32_t best_score = INT32_MIN;
@@ -140,6 +144,7 @@ static bool add_join(struct joining *p) {
   return true;
 }
 
+/* Enumerates the unbound variable cell with the fewest values. False if all are bound. */
 static bool add_each(struct joining *p) {
   const struct symmetric_transition *transition = p->t->transition;
   uint32_t best = COLOURS_NONE;

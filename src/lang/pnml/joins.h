@@ -1,9 +1,9 @@
-/* joins.h - in which order the variables of a transition are bound.
+/* joins.h - plans the order in which the variables of a transition are bound.
  *
- * A binding is found by joining what is known: the possible colours of the input places,
- * and the condition. A plan begins with one row of one input arc, matched with one colour,
- * and lists what is done next; each step uses what is bound by then. It is the plan of a
- * join in a database, made once for each row that may come last.
+ * Bindings are found as in a database join, from the possible colours of the input places and
+ * from the guard. A plan starts with one row of an input arc, matched with one colour, and
+ * lists the remaining steps; each step uses the variables bound so far. There is one plan for
+ * each row that the newest colour may match.
  */
 #ifndef CAIRN_LANG_PNML_JOINS_H
 #define CAIRN_LANG_PNML_JOINS_H
@@ -11,7 +11,7 @@
 #include "lang/pnml/colours.h"
 #include "lang/pnml/symmetric.h"
 
-/* A row of an input arc that asks for one token at least. */
+/* A row of an input arc that requires at least one token. */
 struct joins_atom {
   uint32_t place;
   const struct symmetric_cell *cell;
@@ -19,8 +19,8 @@ struct joins_atom {
 
 enum joins_kind {
   JOINS_JOIN,   /* match `atom` with each colour that `index` finds */
-  JOINS_CHECK,  /* go on if `condition` holds */
-  JOINS_ASSIGN, /* the condition says that a variable's cell equals what is known */
+  JOINS_CHECK,  /* continue only if `condition` holds */
+  JOINS_ASSIGN, /* bind `variable` by an equation of the guard whose other side is known */
   JOINS_EACH    /* try all values of cell `variable` */
 };
 
@@ -45,15 +45,15 @@ struct joins_transition {
     struct joins_atom *at;
     uint32_t n, capacity;
   } atom;
-  struct { /* the condition, cut at its ands */
+  struct { /* the conjuncts of the guard */
     const struct symmetric_condition **at;
     uint32_t n, capacity;
   } conjunct;
 };
 
-/* Finds atoms and conjuncts. */
+/* Collects the atoms and conjuncts of a transition. */
 void joins_open(struct joins_transition *, struct arena *, const struct symmetric_transition *);
-/* The plan that begins with this atom, or with none. Announces its indices. */
+/* Builds the plan that starts with atom `start` (or JOINS_NO_ATOM), and creates its indices. */
 void joins_make(struct joins *, const struct joins_transition *, struct colours *,
                 uint32_t start);
 

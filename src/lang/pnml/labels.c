@@ -1,10 +1,15 @@
-/* labels.c - the values of labels, and the account of everything in a file. See labels.h. */
+/* labels.c - reads the values of labels, and audits a file. See labels.h.
+ *
+ * The audit looks up every element and attribute in the dialect table, so that nothing that
+ * might affect firing is ignored without a warning.
+ */
 #include "lang/pnml/labels.h"
 
 #include <string.h>
 #include <strings.h>
 
-/* Of an element: in <text>, in <value>, in an attribute of that name, or bare. */
+/* The value of an element: in <text>, in <value>, in the attribute `value`, or its bare
+ * text. */
 static struct label value_of(const struct xml_node *node) {
   const struct xml_node *inner = xml_child(node, "text");
   if (inner == NULL)
@@ -61,7 +66,7 @@ static bool is_list(const char *text) {
   return text != NULL && strchr(text, ',') != NULL && strchr("0123456789-[(", text[0]) == NULL;
 }
 
-/* The item at *text, which is moved past its comma. */
+/* Returns the list item at *text, and advances *text past its comma. */
 static const char *next_item(struct labels *l, const char **text) {
   const char *from = *text + strspn(*text, " ");
   const size_t length = strcspn(from, ",");
@@ -116,7 +121,7 @@ void labels_tokens(struct labels *l, struct label label, uint32_t fallback,
   }
 }
 
-/* A <property> or an attribute in the data of a tool. */
+/* Finds a <property> or an attribute in the transition's tool-specific data. */
 static struct label property_of(const struct xml_node *transition, const char *name) {
   for (const struct xml_node *tool = transition->child; tool != NULL; tool = tool->next) {
     if (!xml_is(tool, "toolspecific") || dialect_is_opaque(xml_attribute(tool, "tool")))
@@ -132,7 +137,7 @@ static struct label property_of(const struct xml_node *transition, const char *n
   return (struct label){NULL, transition, true};
 }
 
-/* ProM counts priorities from 0, and PIPE, whose default holds for the others, from 1. */
+/* ProM counts priorities from 0 and PIPE from 1. PIPE's default of 1 applies to all editors. */
 static uint32_t priority_of(struct labels *l, const struct xml_node *transition) {
   const struct label priority = property_of(transition, "priority");
   const char *distribution = property_of(transition, "distributionType").text;
@@ -141,7 +146,7 @@ static uint32_t priority_of(struct labels *l, const struct xml_node *transition)
   if (distribution != NULL && strcasecmp(distribution, "IMMEDIATE") == 0)
     return 2;
   struct label label = labels_find(transition, IN_TRANSITION, MEANS_PRIORITY);
-  label.is_standard = true; /* only a difference between ranks changes the net */
+  label.is_standard = true; /* only a difference between priorities changes the net */
   return labels_number(l, label, 1);
 }
 
@@ -156,9 +161,9 @@ uint32_t labels_rank(struct labels *l, const struct xml_node *transition) {
   return 1 + priority_of(l, transition);
 }
 
-/* ---- the account ---- */
+/* ---- the audit ---- */
 
-/* Each sentence is said once. */
+/* Gives each distinct warning once. */
 static void warn(struct labels *l, const struct xml_node *node, const char *sentence) {
   if (names_add(&l->said, sentence, 0))
     diag_warning(l->reader->diag, xml_span(l->reader->source, node), "%s", sentence);
@@ -181,6 +186,7 @@ void labels_unmodelled(struct labels *l, const struct xml_node *node, const char
   l->net->unmodelled_at = xml_span(l->reader->source, node);
 }
 
+/* Reports a feature as not modelled, unless its value is empty or harmless. */
 static void judge_value(struct labels *l, const struct xml_node *node,
                         const struct dialect *row, const char *value) {
   if (row->harmless == NULL || value == NULL ||

@@ -1,4 +1,5 @@
-/* labels.h - the values of labels, in any dialect, and the account of everything in a file. */
+/* labels.h - reads the values of labels in any dialect, and audits a file for ignored
+ * content. */
 #ifndef CAIRN_LANG_PNML_LABELS_H
 #define CAIRN_LANG_PNML_LABELS_H
 
@@ -8,8 +9,8 @@
 struct labels {
   struct reader *reader;
   struct symmetric_net *net;
-  struct names said;   /* what a warning has named */
-  struct names colour; /* PIPE's classes of tokens that are in use */
+  struct names said;   /* warnings already given */
+  struct names colour; /* PIPE's token classes that are in use */
   struct {
     const char **at;
     uint32_t n, capacity;
@@ -26,16 +27,18 @@ struct label {
 /* Looks up every element and attribute of the root and of its first net, and reports those that
  * are unknown or not modelled. Then chooses `sort`. */
 void labels_account(struct labels *, const struct xml_node *root);
-/* Notes behaviour that the net will lack. */
+/* Warns of a feature that is not modelled, and records the first one in the net. */
 void labels_unmodelled(struct labels *, const struct xml_node *, const char *what);
 
+/* The first non-empty label of an element with this meaning, in the order of the dialect
+ * table. */
 struct label labels_find(const struct xml_node *, unsigned where, enum dialect_meaning);
-/* From 0 to INT32_MAX; `fallback` if there is no value, or after an error. */
+/* The label's value, from 0 to INT32_MAX; `fallback` if it has none, or after an error. */
 uint32_t labels_number(struct labels *, struct label, uint32_t fallback);
 /* Adds a number of tokens, or a list such as "Default,1,Red,2", to a sum over `sort`. */
 void labels_tokens(struct labels *, struct label, uint32_t fallback,
                    const struct symmetric_sort *sort, struct symmetric_sum *);
-/* As in net/net.h. */
+/* The priority of a transition, as in net/net.h. */
 uint32_t labels_rank(struct labels *, const struct xml_node *transition);
 
 #endif

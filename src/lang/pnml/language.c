@@ -1,4 +1,4 @@
-/* language.c - PNML as a language: from the text to a net that runs. */
+/* language.c - the PNML front end: reads, unfolds and trims a net, and adds its properties. */
 #include "lang/lang.h"
 
 #include "lang/pnml/ask.h"
@@ -11,7 +11,7 @@
 #include <string.h>
 #include <xxhash.h>
 
-/* Nobody else's models begin with "<". */
+/* No other language's models begin with "<". */
 static bool pnml_recognises(const struct source *source) {
   uint32_t at = 0;
   while (at < source->length && isspace((unsigned char)source->text[at]))
@@ -19,7 +19,7 @@ static bool pnml_recognises(const struct source *source) {
   return at < source->length && source->text[at] == '<';
 }
 
-/* The hash of the text and of what is asked of it that changes the ts. */
+/* Hashes the text and the invariants. Measures do not change the model. */
 static uint64_t hash_of(const struct source *source, const struct language_question *question,
                         uint32_t n, uint64_t seed) {
   uint64_t hash = XXH3_64bits_withSeed(source->text, source->length, seed);

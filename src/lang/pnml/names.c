@@ -1,4 +1,4 @@
-/* names.c - the same: open addressing, half full at most. */
+/* names.c - a hash table of names with linear probing, at most half full. */
 #include "lang/pnml/names.h"
 
 #include <string.h>

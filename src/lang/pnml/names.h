@@ -6,16 +6,15 @@
 
 struct names {
   struct arena *arena;
-  uint32_t n, room; /* room: a power of two, or 0 */
+  uint32_t n, room; /* capacity: a power of two, or 0 */
   struct names_entry *at;
 };
 
 #define NAMES_NONE 0xFFFFFFFFu
 
-/* The number that the name got, or NAMES_NONE. */
+/* The number of a name, or NAMES_NONE. */
 uint32_t names_find(const struct names *, const char *name);
-/* Gives the name, which must outlive the table, this number. False if it has one already,
- * which it keeps. */
+/* Adds a name, which must outlive the table. False, with no change, if it is already there. */
 bool names_add(struct names *, const char *name, uint32_t number);
 
 #endif

@@ -1,18 +1,15 @@
-/* queries.c - the same: the contest's XML to terms over markings.
+/* queries.c - translates the XML formulas of the Model Checking Contest into queries.
  *
  *   property = id, formula
- *   formula  = E F state | A G state | negation formula | place-bound
+ *   formula  = E F state | A G state | A path | E path | negation formula | place-bound
+ *   path     = G, F, X path, path U path, Boolean operators on paths, state
  *   state    = conjunction, disjunction, negation of states, true, false, deadlock,
- *              integer-le and its like, is-fireable
+ *              integer-le and the other comparisons, is-fireable
  *   integer  = constant, tokens-count, sum, difference, product
  *
-
- *   formula  = A path | E path                     path: of LTL
- *   path     = G, F, X path, path U path, conjunctions and negations of paths, state
- *
- * A name that the net does not have is an error: the file is of another net. A path formula
- * with a quantifier inside is one of CTL, and is refused by name. A formula of LTL becomes a
- * claim, which accepts the runs that violate it.
+ * An unknown place or transition is an error, since the file then belongs to another net. A
+ * path formula that contains a quantifier is CTL, and is listed as unsupported. An LTL formula
+ * becomes a claim that accepts the runs that violate it.
  */
 #include "lang/pnml/queries.h"
 
@@ -77,8 +74,8 @@ static const struct net_term *read_constant(struct queries *q, const struct xml_
 static const struct {
   const char *name;
   enum net_term_kind kind;
-  bool turned;          /* operands change places */
-  uint32_t least, most; /* operands */
+  bool turned;          /* the operands are exchanged */
+  uint32_t least, most; /* number of operands */
 } operators[] = {
     {"conjunction", NET_AND, false, 1, 10000},    {"disjunction", NET_OR, false, 1, 10000},
     {"negation", NET_NOT, false, 1, 1},           {"integer-le", NET_LE, false, 2, 2},
@@ -164,11 +161,11 @@ static bool is_path(const struct xml_node *node) {
   return is_one_of(node, temporal, sizeof temporal / sizeof *temporal) || has_path(node);
 }
 
-/* ---- formulas about runs ---- */
+/* ---- LTL formulas ---- */
 
 struct path {
   struct queries *q;
-  const char *why; /* it is not answered, or NULL */
+  const char *why; /* why the formula is unsupported, or NULL */
   struct {
     struct net_atom *at;
     uint32_t n, capacity;
@@ -212,7 +209,7 @@ static const struct ltl_node *read_atom(struct path *p, const struct xml_node *n
 
 static const struct ltl_node *read_path(struct path *p, const struct xml_node *node);
 
-/* The one operand of an element, as "before" and "reach" have it too. */
+/* Reads the only operand of a unary operator, or of <before> or <reach>. */
 static const struct ltl_node *read_operand(struct path *p, const struct xml_node *node) {
   const struct xml_node *operand = only_child(p->q, node);
   return operand == NULL ? NULL : read_path(p, operand);
@@ -268,7 +265,8 @@ static void refuse(struct net_query *query, const char *why) {
   query->why = why;
 }
 
-/* A path, or E path, for which the claim accepts the runs that satisfy it. */
+/* Reads A path or E path. For E, the claim accepts the runs that satisfy the path formula, and
+ * the answer is inverted. */
 static bool read_runs(struct queries *q, const struct xml_node *node, bool negated,
                       struct net_query *query) {
   const bool exists = xml_is(node, "exists-path");
@@ -299,7 +297,7 @@ static bool read_runs(struct queries *q, const struct xml_node *node, bool negat
   return true;
 }
 
-/* E F and A G; negations turn one into the other. */
+/* Reads a formula. E F and A G need no claim, and a negation turns one into the other. */
 static bool read_formula(struct queries *q, const struct xml_node *node,
                          struct net_query *query) {
   const struct xml_node *above = node;

@@ -11,13 +11,12 @@ struct queries_list {
   uint32_t n, capacity;
 };
 
-/* Reads a file of formulas about a net, in its arena. Formulas that this version cannot
- * answer (of CTL) are in the list, and say so. False after an error, which is in
- * the diag. */
+/* Appends the formulas of a file to the list, in the net's arena. Unsupported ones (CTL) are
+ * listed as NET_NOT_ANSWERED. False after an error, which is in the diag. */
 bool queries_read(struct queries_list *, const struct net *, struct diag *,
                   const struct source *);
-/* A question that has a name in place of a file: ReachabilityDeadlock, OneSafe,
- * QuasiLiveness, StableMarking, Liveness, StateSpace. False: there is none of this name. */
+/* Appends a built-in query: ReachabilityDeadlock, OneSafe, QuasiLiveness, StableMarking,
+ * Liveness or StateSpace. False if the name is none of these. */
 bool queries_named(struct queries_list *, const struct net *, const char *name);
 
 #endif

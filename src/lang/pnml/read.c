@@ -1,24 +1,23 @@
-/* read.c - from the tree of elements to a symmetric net: pages, places, transitions, arcs.
+/* read.c - builds a symmetric net from the XML tree: pages, places, transitions and arcs.
  *
- * What belongs together may be far apart: an arc may be on another page than its ends, an
- * end may be a reference to a reference. So nodes and arcs are gathered from all pages
- * first; then references are followed, and only then arcs are read, whose inscriptions
- * need the sorts of their places.
+ * An arc may be on another page than its ends, and an end may be a chain of references. So the
+ * nodes and arcs of all pages are gathered first, and then references are resolved. Arcs are
+ * read last, because their inscriptions need the sorts of their places.
  *
- * How editors spell things is in dialects.c.
+ * dialects.c lists how different editors spell each label.
  */
 #include "lang/pnml/labels.h"
 
 #include <string.h>
 
-/* Pages in pages are read by recursion; xml.c bounds the depth. */
+/* Nested pages are read recursively; xml.c bounds the depth. */
 
 enum node_kind { NODE_PLACE, NODE_TRANSITION, NODE_REFERENCE };
 
 struct node {
   enum node_kind kind;
-  bool is_place; /* of a reference: to a place */
-  bool is_alias; /* was a reference, and now is what it leads to */
+  bool is_place; /* a place, or a reference to one */
+  bool is_alias; /* a resolved reference: a copy of its target */
   const struct xml_node *element;
   uint32_t index; /* of the place or transition */
 };
@@ -35,8 +34,8 @@ struct pages {
     uint32_t n, capacity;
   } arc, finals;
   struct labels labels;
-  struct net_arc *final; /* the final marking that places give themselves, */
-  uint32_t n_final;      /* in so many of them */
+  struct net_arc *final; /* the final marking given by labels of places */
+  uint32_t n_final;      /* its number of places */
   struct symmetric_net *net;
 };
 
@@ -83,7 +82,7 @@ static void gather(struct pages *p, const struct xml_node *page) {
   }
 }
 
-/* Before anything uses them, and outer pages first. */
+/* Reads the declarations before anything uses them, outer pages first. */
 static void gather_all_declarations(struct pages *p, const struct xml_node *page) {
   for (const struct xml_node *at = page->child; at != NULL; at = at->next)
     if (xml_is(at, "declaration"))
@@ -95,7 +94,7 @@ static void gather_all_declarations(struct pages *p, const struct xml_node *page
 
 /* ---- references ---- */
 
-/* The place or transition of this id, by way of references; NULL after an error. */
+/* The place or transition with this id, following references. NULL after an error. */
 static const struct node *follow(struct pages *p, const struct xml_node *from, const char *id) {
   for (uint32_t steps = 0; steps <= p->node.n; steps++) {
     uint32_t i = id == NULL ? NAMES_NONE : names_find(&p->node_id, id);
@@ -113,8 +112,8 @@ static const struct node *follow(struct pages *p, const struct xml_node *from, c
   return NULL;
 }
 
-/* Each leads to a node of its kind. What was found is noted, so that chains of references
- * are not followed again and again. */
+/* Checks that each reference leads to a node of its kind, and replaces it by its target, so
+ * that chains are not followed repeatedly. */
 static void check_references(struct pages *p) {
   for (uint32_t i = 0; i < p->node.n && diag_errors(p->reader.diag) < DIAG_MAX; i++) {
     struct node *node = &p->node.at[i];
@@ -133,7 +132,7 @@ static void check_references(struct pages *p) {
 
 /* ---- places and transitions ---- */
 
-/* Names are shown on one line each. */
+/* Replaces control characters by spaces, so that a name prints on one line. */
 static const char *without_control(struct pages *p, const char *name) {
   char *clean = arena_text(p->reader.arena, name, strlen(name));
   for (char *c = clean; *c != '\0'; c++)
@@ -147,7 +146,8 @@ static const char *name_of(struct pages *p, const struct xml_node *element) {
   return without_control(p, name == NULL ? xml_attribute(element, "id") : name);
 }
 
-/* The first element in the structure of a label; NULL: there is no such label. */
+/* The first element in the <structure> of a label. NULL if the label is absent, or after an
+ * error. */
 static const struct xml_node *structure(struct pages *p, const struct xml_node *element,
                                         const char *label) {
   const struct xml_node *node = xml_child(element, label);
@@ -160,7 +160,7 @@ static const struct xml_node *structure(struct pages *p, const struct xml_node *
   return inside == NULL ? NULL : inside->child;
 }
 
-/* True if the node has one of Yasper's types, which are words. */
+/* True if the node has one of Yasper's types, which are plain words and not sorts. */
 static bool read_node_type(struct pages *p, const struct xml_node *element) {
   const struct label type = labels_find(element, IN_PLACE, MEANS_TYPE);
   const struct dialect *row = type.text == NULL ? NULL : dialect_find(AS_NODE_TYPE, type.text);
@@ -171,7 +171,7 @@ static bool read_node_type(struct pages *p, const struct xml_node *element) {
   return true;
 }
 
-/* Of a sum without colours. */
+/* The token count of a sum without colours. */
 static int64_t count_of(const struct symmetric_sum *sum) {
   int64_t count = 0;
   for (uint32_t i = 0; i < sum->n; i++)
@@ -179,6 +179,7 @@ static int64_t count_of(const struct symmetric_sum *sum) {
   return count < 0 ? 0 : count;
 }
 
+/* Reads the capacity of a place, and its tokens in the final marking. */
 static void read_limits(struct pages *p, const struct node *node) {
   struct symmetric_place *place = &p->net->place[node->index];
   const struct label capacity = labels_find(node->element, IN_PLACE, MEANS_CAPACITY);
@@ -210,7 +211,7 @@ static void read_place(struct pages *p, const struct node *node) {
     place->sort = reader_sort(&p->reader, type);
   const struct xml_node *marking = structure(p, element, "hlinitialMarking");
   if (place->sort == NULL)
-    place->sort = p->reader.dot; /* it was said that something is wrong */
+    place->sort = p->reader.dot; /* the error has been reported */
   else if (marking != NULL)
     reader_sum(&p->reader, marking, NULL, place->sort, &place->initial);
   else if (place->sort->n_cells == 0 || place->sort == p->labels.sort)
@@ -238,7 +239,7 @@ static void read_transition(struct pages *p, const struct node *node) {
 
 /* ---- arcs ---- */
 
-/* The row of its type; NULL after an error. */
+/* The dialect entry for the arc's type. NULL after an error. */
 static const struct dialect *type_of(struct pages *p, const struct xml_node *element) {
   const char *word = labels_find(element, IN_ARC, MEANS_TYPE).text;
   const struct dialect *row = dialect_find(AS_ARC_TYPE, element->name);
@@ -267,7 +268,7 @@ static bool read_inscription(struct pages *p, const struct xml_node *element,
   return true;
 }
 
-/* Editors draw these in either direction. */
+/* Reads a read, inhibitor or reset arc. Editors draw these in either direction. */
 static void read_special(struct pages *p, const struct xml_node *element,
                          const struct dialect *type, struct symmetric_transition *transition,
                          uint32_t place) {
@@ -359,7 +360,7 @@ static void read_finals(struct pages *p) {
         reader_fail(&p->reader, at, "this place must be inside a <marking>");
 }
 
-/* ---- the whole ---- */
+/* ---- the net ---- */
 
 static const char *type_refused(const char *type) {
   if (type == NULL || *type == '\0' || dialect_find(AS_NET_TYPE, type) != NULL)

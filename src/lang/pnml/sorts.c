@@ -1,7 +1,7 @@
-/* sorts.c - declarations: sorts, variables, the constants of enumerations, partitions.
+/* sorts.c - reads declarations: sorts, variables, enumeration constants and partitions.
  *
- * A sort may use another that is declared further down, so declarations are only noted at
- * first, and read when they are needed; a sort that needs itself is an error.
+ * A sort may use one that is declared later, so declarations are first only registered, and
+ * read on demand. A sort that depends on itself is an error.
  */
 #include "lang/pnml/reader.h"
 
@@ -9,9 +9,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The most values of a basic sort. */
+/* The maximum number of values of a basic sort. */
 #define SORTS_MOST 1000000u
-/* Sorts that are made of sorts: the most, one in the other. */
+/* The maximum nesting depth of sorts. */
 #define SORTS_DEEP 100u
 
 void reader_error(struct reader *r, const struct xml_node *node, const char *format, ...) {
@@ -71,7 +71,7 @@ static bool add_constant(struct reader *r, const struct xml_node *node,
   return true;
 }
 
-/* Names of values are as in the file, where they tell the values apart; else their ids. */
+/* Names the values as in the file if those names are unique, and by their ids otherwise. */
 static void name_values(struct reader *r, const struct xml_node *node, const char *element,
                         const char **value) {
   struct names seen = {.arena = r->arena};
@@ -111,7 +111,7 @@ static const struct symmetric_sort *read_enumeration(struct reader *r,
   return fine ? sort : NULL;
 }
 
-/* The only basic sort without a declaration of its own: a range of integers. */
+/* Reads an integer range, which unlike an enumeration declares no constants. */
 static const struct symmetric_sort *range_sort(struct reader *r, const struct xml_node *node) {
   const char *start = xml_attribute(node, "start"), *end = xml_attribute(node, "end");
   int64_t low = 0, high = 0;
@@ -168,7 +168,7 @@ static bool read_part(struct reader *r, const struct xml_node *element, uint32_t
     uint32_t value = 0;
     if (operand == NULL || !reader_value(r, operand, &sort, &value))
       return false;
-    int64_t moved = sort->first + value - of->first; /* of one range in another */
+    int64_t moved = sort->first + value - of->first; /* its index in the partitioned sort */
     bool fits = sort == of || (sort->value == NULL && of->value == NULL);
     if (!fits || moved < 0 || moved >= of->n_values)
       return reader_fail(r, at, "this is not a value of the partitioned sort");
@@ -239,6 +239,7 @@ static const struct symmetric_sort *read_product(struct reader *r,
   return sort;
 }
 
+/* Resolves a <usersort>, reading its declaration on first use. NULL after an error. */
 static const struct symmetric_sort *used_sort(struct reader *r, const struct xml_node *node) {
   const char *id = xml_attribute(node, "declaration");
   uint32_t i = id == NULL ? NAMES_NONE : names_find(&r->sort_id, id);
@@ -265,7 +266,8 @@ static const struct symmetric_sort *used_sort(struct reader *r, const struct xml
       is_partition ? read_partition(r, declared) : reader_sort(r, declared->child);
   r->deep--;
   if (sort != NULL && sort->id == NULL && sort != r->dot) {
-    struct symmetric_sort *mine = (struct symmetric_sort *)sort; /* just made */
+    /* just created, so it may be changed */
+    struct symmetric_sort *mine = (struct symmetric_sort *)sort;
     mine->id = id;
     mine->name = named(declared);
   }
@@ -328,7 +330,7 @@ void reader_declare(struct reader *r, const struct xml_node *declarations) {
           "'%s' is not supported: a declaration must be namedsort, variabledecl or partition",
           at->name);
   }
-  /* Constants are known once their sorts are read. */
+  /* Read the unused sorts too, since that declares their constants. */
   for (uint32_t i = 0; i < r->sort.n; i++)
     if (r->sort.at[i].sort == NULL && !r->sort.at[i].is_open) {
       struct xml_attribute id = {"declaration", xml_attribute(r->sort.at[i].node, "id")};

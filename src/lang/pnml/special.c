@@ -1,6 +1,6 @@
 /* special.c - read, inhibitor and reset arcs and capacities. See special.h.
  *
- * All arcs of a transition look at the marking before it fires. A capacity limits the marking
+ * All arcs of a transition test the marking before it fires. A capacity limits the marking
  * after it, as in PIPE, so a transition may take a token from a full place and put it back.
  */
 #include "lang/pnml/special.h"
@@ -9,7 +9,7 @@
 
 struct link { /* all arcs between a transition and a place */
   uint32_t place, takes, puts, reads;
-  uint32_t below; /* UINT32_MAX: any number of tokens will do */
+  uint32_t below; /* the inhibitor's weight; UINT32_MAX: none */
   bool resets;
 };
 
@@ -25,8 +25,8 @@ struct adding {
     struct link *at;
     /* cppcheck-suppress unusedStructMember ; ARENA_PUSH uses the capacity */
     uint32_t n, capacity;
-  } link;            /* of the transition at hand */
-  uint32_t *link_of; /* [place]: its position there, if that link is of the place */
+  } link;            /* of the current transition */
+  uint32_t *link_of; /* [place]: its index in `link`, valid if that entry names the place */
   struct rows in, out, below, reset;
 };
 
@@ -70,6 +70,8 @@ static void add_arc(struct adding *a, struct rows *rows, uint32_t place, uint32_
   *ARENA_PUSH(a->net->arena, rows) = (struct net_arc){place, weight};
 }
 
+/* Emits the arcs of a link. A capacity becomes an inhibitor arc, and a read arc raises the
+ * input and output weights. */
 static void add_link(struct adding *a, struct link link) {
   const int64_t capacity = a->net->place[link.place].capacity;
   const int64_t adds = (int64_t)link.puts - (link.resets ? 0 : link.takes);
@@ -94,7 +96,7 @@ void special_add(struct net *net, const struct symmetric_net *written, const uin
   struct adding a = {.net = net};
   struct rows *const rows[] = {&a.below, &a.reset, &a.in, &a.out};
   struct net_arcs *const arcs[] = {&net->below, &net->reset, &net->in, &net->out};
-  const uint32_t n = written->is_revised ? 4 : 2; /* else there is nothing to add */
+  const uint32_t n = written->is_revised ? 4 : 2; /* otherwise no arc changes */
   for (uint32_t i = 0; i < n; i++)
     rows[i]->start = ARENA_ARRAY(net->arena, net->n_transitions + (size_t)1, uint32_t);
   a.link_of = ARENA_ARRAY(net->arena, net->n_places, uint32_t);

@@ -1,17 +1,17 @@
-/* symmetric.h - a symmetric net as it is written: sorts, places, transitions, arcs.
+/* symmetric.h - a symmetric (coloured) net before unfolding: sorts, places, transitions, arcs.
  *
- * ISO/IEC 15909-2. A place/transition net is the symmetric net all of whose places have
- * the sort dot; there is no other difference from here on.
+ * See ISO/IEC 15909-2. A place/transition net is simply a symmetric net whose places all have
+ * the sort dot.
  *
- * Colours are tuples of cells. A cell is one value of a basic sort (an enumeration, a
- * range of integers); products are flattened to the cells of their parts, and a dot has
- * none. So a term is a row of cells, an inscription a sum of such rows, each with the
- * number of its tokens, and nothing after the reader knows how terms are nested:
+ * A colour is a tuple of cells. A cell is one value of a basic sort (an enumeration or an
+ * integer range). Products are flattened into the cells of their factors, and dot has no cells.
+ * A term is thus a row of cells, and an inscription is a sum of rows, each with a token count.
+ * Later passes never see nested terms:
  *
  *   2'(x, y++) + all      2 * [x, y + 1]  +  1 * [all, all]
  *
- * A difference is a sum in which some numbers are negative. What would be less than no
- * token is none.
+ * A difference is a sum with some negative counts. A colour whose total is negative gets no
+ * tokens.
  */
 #ifndef CAIRN_LANG_PNML_SYMMETRIC_H
 #define CAIRN_LANG_PNML_SYMMETRIC_H
@@ -21,18 +21,19 @@
 #include "base/arena.h"
 #include "base/diag.h"
 
-/* The most cells of a colour, and the most variables' cells of a transition. */
+/* The maximum number of cells in a colour, and in all variables of a transition. */
 #define SYMMETRIC_CELLS 64u
 
 struct symmetric_sort {
   const char *id, *name;
   bool is_basic;
   uint32_t n_values;        /* of a basic sort */
-  int64_t first;            /* value 0 of a range of integers as it is written; else 0 */
+  int64_t first;            /* the lower bound of an integer range; otherwise 0 */
   const char *const *value; /* names of values; NULL: numbers */
   uint32_t n_cells;
-  const struct symmetric_sort *const *cell; /* basic sorts; of a basic one itself */
-  /* A partition gives each value of a basic sort the number of its part. */
+  /* the basic sort of each cell; a basic sort lists itself */
+  const struct symmetric_sort *const *cell;
+  /* Of a partition: the basic sort that it divides, and the part of each value of that sort. */
   const struct symmetric_sort *parted;
   const uint32_t *part;
 };
@@ -46,19 +47,19 @@ enum symmetric_cell_kind { SYMMETRIC_CONST, SYMMETRIC_VARIABLE, SYMMETRIC_ALL };
 
 struct symmetric_cell {
   enum symmetric_cell_kind kind;
-  const struct symmetric_sort *sort; /* basic: of the value before `part` is asked */
-  uint32_t value;                    /* CONST: it; VARIABLE: which of the transition's cells */
-  uint32_t shift;                    /* VARIABLE: added, modulo the number of values */
-  const struct symmetric_sort *part; /* the value means its part; NULL: for itself */
+  const struct symmetric_sort *sort; /* the basic sort of the value, before `part` is applied */
+  uint32_t value; /* CONST: the value; VARIABLE: an index into the transition's cells */
+  uint32_t shift; /* VARIABLE: added, modulo the number of values */
+  const struct symmetric_sort *part; /* a partition that maps the value to its part, or NULL */
 };
 
 struct symmetric_row {
   int64_t count;
-  struct symmetric_cell *cell; /* as many as the sort has */
+  struct symmetric_cell *cell; /* [sort->n_cells] */
 };
 
 struct symmetric_sum {
-  const struct symmetric_sort *sort; /* NULL as long as nothing is known of it */
+  const struct symmetric_sort *sort; /* NULL until it is known */
   struct symmetric_row *at;
   uint32_t n, capacity;
 };
@@ -78,13 +79,13 @@ enum symmetric_condition_kind {
   SYMMETRIC_GE
 };
 
-/* Comparisons are of rows, n_cells long; an order only of rows of one cell. */
+/* A guard. Comparisons have two rows of n_cells cells; only single cells can be ordered. */
 struct symmetric_condition {
   enum symmetric_condition_kind kind;
   const struct symmetric_condition *a, *b;
   uint32_t n_cells;
   const struct symmetric_cell *left, *right;
-  uint64_t uses; /* bit i: cell i of the transition's variables */
+  uint64_t uses; /* bit i: it reads cell i of the transition's variables */
 };
 
 struct symmetric_place {
@@ -107,12 +108,12 @@ struct symmetric_arcs {
 
 enum symmetric_special_kind { SYMMETRIC_READ, SYMMETRIC_INHIBITOR, SYMMETRIC_RESET };
 
-struct symmetric_special { /* an arc with a place without colours */
+struct symmetric_special { /* a read, inhibitor or reset arc; its place has no colours */
   enum symmetric_special_kind kind;
   uint32_t place, weight;
 };
 
-/* A variable takes as many cells of a transition as its sort has. */
+/* A variable of a transition. It occupies the transition's cells from `first` on. */
 struct symmetric_use {
   const struct symmetric_variable *variable;
   uint32_t first;
@@ -149,7 +150,8 @@ struct symmetric_net {
   } final;
   const char *unmodelled; /* as in net/net.h */
   struct span unmodelled_at;
-  bool is_revised; /* releases that knew fewer labels read the text as another net */
+  /* it uses labels that earlier releases ignored, so the model hash must differ */
+  bool is_revised;
 };
 
 /* Reads a net from the text of a PNML file. NULL if there were errors; they are in the

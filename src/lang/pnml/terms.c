@@ -1,15 +1,15 @@
-/* terms.c - inscriptions and conditions: sums of rows of cells.
+/* terms.c - reads the terms of inscriptions and guards as sums of rows (see symmetric.h).
  *
- * Terms are flattened while they are read: products of tuples are multiplied out, numbers
- * of tokens multiplied in, differences become negative numbers. So unfold.c sees one form.
+ * Terms are flattened while they are read: tuples are distributed over sums, token counts are
+ * multiplied in, and differences become negative counts. unfold.c thus sees a single form.
  */
 #include "lang/pnml/reader.h"
 
 #include <string.h>
 
-/* The most rows of one inscription. */
+/* The maximum number of rows in an inscription. */
 #define TERMS_ROWS   100000u
-/* The most tokens that a row may be. */
+/* The maximum token count of a row. */
 #define TERMS_TOKENS (INT64_C(1) << 32)
 
 struct term {
@@ -40,7 +40,7 @@ static bool one_cell(const struct term *t, struct symmetric_sum *sum,
   return true;
 }
 
-/* ---- the smallest terms ---- */
+/* ---- constants, variables and `all` ---- */
 
 static bool read_constant(const struct term *t, const struct xml_node *node,
                           struct symmetric_sum *sum) {
@@ -54,7 +54,7 @@ static bool read_constant(const struct term *t, const struct xml_node *node,
   return true;
 }
 
-/* The first of the transition's cells that the variable takes. */
+/* Sets *first to the variable's first cell in the transition, allocating cells on first use. */
 static bool use_variable(const struct term *t, const struct xml_node *node,
                          const struct symmetric_variable *v, uint32_t *first) {
   struct symmetric_transition *transition = t->transition;
@@ -107,7 +107,7 @@ static bool read_everything(const struct term *t, const struct xml_node *node,
 
 /* ---- operators ---- */
 
-/* The one operand, a row of one cell that is no `all`. */
+/* Reads the only operand of `node`, which must be a single value of a basic sort. */
 static bool read_one(const struct term *t, const struct xml_node *node,
                      struct symmetric_cell *cell) {
   struct symmetric_sum sum = {.n = 0};
@@ -161,7 +161,8 @@ static bool read_part(const struct term *t, const struct xml_node *node,
   return true;
 }
 
-/* left * right, cells side by side; `room` is for the sort. */
+/* Replaces `left` by the Cartesian product of both sums, concatenating the cells of their
+ * rows. */
 static bool multiply(const struct term *t, const struct xml_node *node,
                      struct symmetric_sum *left, const struct symmetric_sum *right) {
   struct symmetric_sort *sort = ARENA_NEW(t->r->arena, struct symmetric_sort);
@@ -216,7 +217,8 @@ static bool is_same(const struct symmetric_sort *a, const struct symmetric_sort 
   return true;
 }
 
-/* A constant of one range as one of another. */
+/* Whether a cell belongs to `sort`. A constant of another integer range is converted if it
+ * fits. */
 static bool fit_cell(struct symmetric_cell *cell, const struct symmetric_sort *sort) {
   const struct symmetric_sort *own = cell->part != NULL ? cell->part : cell->sort;
   if (is_same(own, sort))

@@ -1,16 +1,15 @@
-/* unfold.c - from colours to places, without trying all bindings.
+/* unfold.c - unfolds a symmetric net without enumerating all bindings.
  *
- * What a place may hold is worked out as a database works out the consequences of rules
- * (semi-naive evaluation of Datalog): a token's colour becomes active, and each input arc
- * that it may serve is matched with it; the other variables are bound by joining the
- * colours that are active already, and by the condition (joins.c). Each binding that comes
- * out is a transition, and makes the colours that it puts out possible. So each binding
- * is found once, when the last of the colours that it needs has become active, and
- * bindings that can never be enabled are mostly never seen. How many tokens there are is
- * not asked; net_trim() drops what is left over.
+ * The colours that each place may hold are a fixed point, computed like the semi-naive
+ * evaluation of Datalog. When a colour becomes active, it is matched with each input arc of its
+ * place. The remaining variables are bound by joins with the colours that are already active,
+ * and by the guard (joins.c). Each resulting binding becomes a transition and makes its output
+ * colours possible. A binding is thus found once, when the last colour that it needs becomes
+ * active, and most bindings that can never be enabled are never seen. Token counts are ignored;
+ * net_trim() later removes more.
  *
- * Transitions without variables, which is all of a place/transition net, need no join:
- * they count the colours that they wait for.
+ * Transitions without variables, as in a place/transition net, need no join: they count the
+ * colours that they still wait for.
  */
 #include "lang/pnml/unfold.h"
 
@@ -51,7 +50,7 @@ struct unfolding {
 
 /* ---- values ---- */
 
-/* As it is compared: ranges of integers by what is written. */
+/* The value of a cell for comparisons: an integer's own value, or the index of a constant. */
 static int64_t compared(const struct symmetric_cell *cell, const uint32_t *binding) {
   const struct symmetric_sort *sort = cell->part != NULL ? cell->part : cell->sort;
   return sort->first + instances_value(cell, binding);
@@ -86,7 +85,7 @@ static bool holds(const struct symmetric_condition *c, const uint32_t *binding) 
 
 /* ---- joining ---- */
 
-/* Matches an atom with a colour; binds what is not in `bound`, and adds it. */
+/* Matches an atom with a colour. Binds the variables not yet in *bound, and adds them to it. */
 static bool match(struct unfolding *u, const struct joins_atom *atom, const uint32_t *colour,
                   uint64_t *bound) {
   uint32_t n = u->net->place[atom->place].sort->n_cells;
@@ -110,7 +109,7 @@ static bool match(struct unfolding *u, const struct joins_atom *atom, const uint
   return true;
 }
 
-/* The variable's value that makes both sides equal. */
+/* Solves the step's equation for its variable. False if the solution is outside its sort. */
 static bool assign(struct unfolding *u, const struct joins_step *step) {
   const struct symmetric_condition *c = step->condition;
   const struct symmetric_cell *target = step->is_left ? c->left : c->right;
@@ -146,7 +145,7 @@ static void join(struct unfolding *u, uint32_t t, const struct joins *plan, uint
   }
 }
 
-/* Does the steps from `at` on. */
+/* Executes the plan from step `at` on, and adds an instance for each complete binding. */
 static void run(struct unfolding *u, uint32_t t, const struct joins *plan, uint32_t at,
                 uint64_t bound) {
   if (++u->tries % 1024 == 0)
@@ -173,7 +172,7 @@ static void run(struct unfolding *u, uint32_t t, const struct joins *plan, uint3
   instances_transition(&u->build, &u->colours, t, u->binding);
 }
 
-/* ---- what becomes active ---- */
+/* ---- activating a colour ---- */
 
 static void activate(struct unfolding *u, uint32_t number) {
   colours_activate(&u->colours, number);
@@ -193,7 +192,7 @@ static void activate(struct unfolding *u, uint32_t number) {
   }
 }
 
-/* ---- before the first colour ---- */
+/* ---- preparation ---- */
 
 static bool holds_all(const struct unfolding *u, const struct joins_transition *t) {
   for (uint32_t i = 0; i < t->conjunct.n; i++)
@@ -234,7 +233,7 @@ static void prepare(struct unfolding *u, uint32_t t) {
   }
 }
 
-/* Transitions that wait for no colour. */
+/* Instantiates transition t if it has no atoms, and so waits for no colour. */
 static void run_free(struct unfolding *u, uint32_t t) {
   const struct joins_transition *transition = &u->transition[t];
   if (transition->atom.n > 0)

@@ -5,8 +5,8 @@
 #include "lang/pnml/symmetric.h"
 #include "net/net.h"
 
-/* All colours that a place may hold become places, all bindings of a transition that may
- * be enabled transitions. NULL after an error, which is in the diag. */
+/* Makes a place of each colour that a place may hold, and a transition of each binding that may
+ * be enabled. NULL after an error, which is in the diag. */
 struct net *unfold(const struct symmetric_net *, struct diag *);
 
 #endif

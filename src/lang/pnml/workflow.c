@@ -1,8 +1,8 @@
-/* workflow.c - where a net starts and ends if its file does not say. See workflow.h. */
+/* workflow.c - default initial and final markings for workflow nets. See workflow.h. */
 #include "lang/pnml/workflow.h"
 
 struct edge {
-  uint32_t to, next; /* next: the position of another from the same node plus 1, or 0 */
+  uint32_t to, next; /* next: index plus 1 of the node's next edge, or 0 */
 };
 
 static bool has_tokens(const struct symmetric_net *net) {
@@ -12,7 +12,7 @@ static bool has_tokens(const struct symmetric_net *net) {
   return false;
 }
 
-/* The only place that no transition fills (the source), or else empties; TS_NONE after an
+/* The only place without incoming arcs (if `source`) or without outgoing arcs. TS_NONE after an
  * error. */
 static uint32_t find_end(const struct symmetric_net *net, bool source, struct diag *diag) {
   const char *side = source ? "incoming" : "outgoing",
@@ -44,7 +44,8 @@ static uint32_t find_end(const struct symmetric_net *net, bool source, struct di
   return TS_NONE;
 }
 
-/* Marks the nodes, places first, that a path leads to from the marked ones, or else from. */
+/* Extends `seen` to all nodes reachable from it, along the arcs or against them. Places are
+ * numbered before transitions. */
 static void spread(const struct symmetric_net *net, bool forward, bool *seen) {
   struct {
     struct edge *at;
@@ -75,7 +76,8 @@ static void spread(const struct symmetric_net *net, bool forward, bool *seen) {
       }
 }
 
-/* Only a warning: the three conditions are defined for every net with a final marking. */
+/* Warns of a node on no path from the initial to a final marking. This is no error, because
+ * soundness is defined for every net with a final marking. */
 static void check_paths(const struct symmetric_net *net, struct diag *diag) {
   const size_t nodes = (size_t)net->n_places + net->n_transitions;
   bool *after = ARENA_ARRAY(net->arena, nodes, bool);

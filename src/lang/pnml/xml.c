@@ -1,13 +1,12 @@
-/* xml.c - libxml2 reads, and a tree of elements is made of what it reports.
+/* xml.c - builds the tree of elements from libxml2's SAX callbacks.
  *
- * The parser pulls from the text that is in memory already and calls back for each start
- * and end of an element (SAX), so there is no copy of the text and no document of
- * libxml2's. The text is not trusted: a declaration of an entity ends the reading, so that
- * nothing expands; no other file is opened; elements are nested at most XML_DEEP deep,
- * which bounds the recursion of everybody who walks the tree.
+ * The parser reads the text from memory and calls back at each start and end tag, so neither a
+ * copy of the text nor a libxml2 document is made. The text is untrusted. An entity declaration
+ * is an error, so nothing expands, and no other file is opened. Nesting is limited to
+ * XML_MAX_DEPTH, which bounds every recursion over the tree.
  *
- * Memory of the tree comes from the arena, which may jump away when there is no more. The
- * jump must not leave libxml2's memory behind, so it is caught here and goes on afterwards.
+ * The tree lives in the arena, which calls longjmp() when memory runs out. That jump would leak
+ * libxml2's memory, so it is caught here and repeated after the cleanup.
  */
 #include "lang/pnml/xml.h"
 
@@ -18,7 +17,7 @@
 #include <string.h>
 
 #define XML_DEEP  200u
-#define XML_NAMES 256u /* different names that are kept once; a power of two */
+#define XML_NAMES 256u /* slots in the table of interned names; a power of two */
 
 struct level {
   struct xml_node *node;
@@ -31,23 +30,23 @@ struct reader {
   const struct source *source;
   struct xml_library library;
   xmlParserCtxtPtr parser;
-  uint32_t read; /* bytes that libxml2 has taken */
+  uint32_t read; /* bytes passed to libxml2 */
   bool failed;
   uint32_t skipped; /* depth inside an element that is skipped; 0: not in one */
   uint32_t depth;
   struct level level[XML_DEEP + 1];
   struct xml_node *root;
-  char *text; /* since the last start or end of an element */
+  char *text; /* collected since the last tag */
   uint32_t n_text, text_room;
   struct {
-    const xmlChar *key; /* of libxml2's dictionary: equal names are one pointer */
+    const xmlChar *key; /* from libxml2's dictionary, where equal names share a pointer */
     const char *name;
   } name[XML_NAMES];
 };
 
-/* ---- where in the text ---- */
+/* ---- source positions ---- */
 
-/* Offset of what libxml2 is at. Wrong, but within the text, if the text is not UTF-8. */
+/* The parser's current offset. Inexact, but within the text, if that is not UTF-8. */
 static uint32_t offset_now(const struct reader *r) {
   xmlParserInputPtr input = r->parser->input;
   if (input == NULL)
@@ -56,7 +55,7 @@ static uint32_t offset_now(const struct reader *r) {
   return at < r->source->length ? (uint32_t)at : r->source->length;
 }
 
-/* Back to the "<" of the tag whose end is there. */
+/* The offset of the "<" of the tag that was just parsed. */
 static uint32_t tag_begin(const struct reader *r) {
   uint32_t at = offset_now(r);
   while (at > 0 && r->source->text[at] != '<')
@@ -77,7 +76,7 @@ static const char *keep(struct reader *r, const xmlChar *text, size_t length) {
   return arena_text(r->arena, (const char *)text, length);
 }
 
-/* A name that is there many times is kept once. */
+/* Interns a name, so that frequent names are stored once. */
 static const char *keep_name(struct reader *r, const xmlChar *key) {
   uint32_t at = (uint32_t)((uintptr_t)key >> 3) & (XML_NAMES - 1);
   for (uint32_t tries = 0; tries < 8; tries++, at = (at + 1) & (XML_NAMES - 1)) {
@@ -118,7 +117,8 @@ static const char *take_text(struct reader *r) {
   return from == to ? "" : arena_text(r->arena, r->text + from, to - from);
 }
 
-/* At a tag: a bare value may stand before or after the graphics of its label. */
+/* Gives the collected text to the open element, unless it has some. Called at every tag,
+ * because a bare value may come before or after the graphics of its label. */
 static void keep_text(struct reader *r) {
   struct xml_node *node = r->depth == 0 ? NULL : r->level[r->depth - 1].node;
   if (node != NULL && node->text[0] == '\0')
@@ -136,7 +136,7 @@ static bool is_skipped(const xmlChar *name) {
   return false;
 }
 
-/* libxml2 resolves all references in an attribute, but hands an ampersand on as "&#38;". */
+/* libxml2 resolves all references in an attribute, but passes an ampersand as "&#38;". */
 static void copy_value(char *to, const xmlChar *from, size_t length) {
   for (size_t i = 0; i < length; i++) {
     *to++ = (char)from[i];
@@ -212,7 +212,7 @@ static void end_element(void *context, const xmlChar *name, const xmlChar *prefi
     r->depth--;
 }
 
-/* ---- what is refused ---- */
+/* ---- errors ---- */
 
 static void refuse_entity(void *context, const xmlChar *name, int type, const xmlChar *public,
                           const xmlChar *system, xmlChar *content) {
@@ -222,7 +222,7 @@ static void refuse_entity(void *context, const xmlChar *name, int type, const xm
           "the text declares an entity, which is not supported: replace it with its value");
 }
 
-/* The ones of XML itself are known without this. */
+/* XML's predefined entities are resolved without this callback. */
 static xmlEntityPtr no_entity(void *context, const xmlChar *name) {
   (void)context, (void)name;
   return NULL;
@@ -234,8 +234,8 @@ static xmlEntityPtr no_entity(void *context, const xmlChar *name) {
 #define XML_REPORTED xmlError
 #endif
 
-/* A sentence of libxml2, without its line end, as the one error. What libxml2 calls an internal
- * error of its own is text that it did not expect. */
+/* Reports libxml2's first error, without its line end. Its prefix "internal error" is dropped,
+ * since that only means unexpected text. */
 static void note_error(void *context, XML_REPORTED *error) {
   struct reader *r = context;
   if (r->failed || error->level < XML_ERR_ERROR)
@@ -257,7 +257,7 @@ static void note_error(void *context, XML_REPORTED *error) {
   fail_at(r, at, said);
 }
 
-/* ---- the whole ---- */
+/* ---- running the parser ---- */
 
 static int give_text(void *context, char *buffer, int length) {
   struct reader *r = context;
@@ -311,7 +311,7 @@ struct xml_node *xml_read(struct arena *arena, struct diag *diag, const struct s
   bool spent = setjmp(at) != 0;
   if (!spent)
     read_all(r);
-  if (r->parser != NULL) /* it makes a document where entities are declared */
+  if (r->parser != NULL) /* libxml2 creates a document if entities are declared */
     r->library.xmlFreeDoc(r->parser->myDoc);
   r->library.xmlFreeParserCtxt(r->parser);
   arena_guard(arena, outer);

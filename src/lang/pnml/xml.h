@@ -1,10 +1,8 @@
-/* xml.h - an XML text as a tree of elements, for readers of PNML and of queries.
+/* xml.h - parses XML into a tree of elements, for the readers of PNML and of queries.
  *
- * libxml2 does the reading, element by element, and nothing but this file knows it. The
- * tree keeps what nets need: names without prefixes, attributes, the text of elements.
- * Elements that say how a net is drawn, and the contents of those
- * for tools that dialects.h does not read, are skipped while reading, so that they take no
- * memory.
+ * This interface hides libxml2. The tree keeps only what nets need: names without prefixes,
+ * attributes and text. To save memory, graphics are skipped during parsing, as is the data of
+ * tools that dialects.h does not read.
  */
 #ifndef CAIRN_LANG_PNML_XML_H
 #define CAIRN_LANG_PNML_XML_H
@@ -19,19 +17,19 @@ struct xml_attribute {
 struct xml_node {
   const char *name;
   const char *space; /* namespace, or NULL */
-  const char *text; /* the first between its tags and children, without white space around it */
+  const char *text;  /* the first non-blank text directly inside it, trimmed; or "" */
   struct xml_node *child, *next;
   uint32_t begin; /* offset of its "<" in the source */
   uint32_t n_attributes;
   struct xml_attribute attribute[];
 };
 
-/* The root element. NULL if the text is no XML, declares entities, is nested too deep, or
- * if this program was built without libxml2; the reason is in the diag. Reads no other file
- * and nothing from a network. */
+/* Returns the root element. Returns NULL, with the reason in the diag, if the text is
+ * malformed, declares entities or is nested too deeply, or if libxml2 is not available. Never
+ * opens another file or the network. */
 struct xml_node *xml_read(struct arena *, struct diag *, const struct source *);
 
-/* The element's start, for messages. */
+/* The span of the element's opening "<name", for messages. */
 struct span xml_span(const struct source *, const struct xml_node *);
 
 bool xml_is(const struct xml_node *, const char *name);

@@ -1,18 +1,19 @@
-/* xml_library.c - libxml2 by the loader of the system. */
+/* xml_library.c - loads libxml2 with dlopen(). */
 #include "lang/pnml/xml_library.h"
 
 #include "base/machine.h"
 
 #include <dlfcn.h>
 
-/* Since 2.14 the interface of the binary is another. */
+/* libxml2 2.14 changed its binary interface and its soname. */
 #if LIBXML_VERSION >= 21400
 #define XML_LIBRARY_NAME "libxml2.so.16"
 #else
 #define XML_LIBRARY_NAME "libxml2.so.2"
 #endif
 
-/* Never closed: the C++ library, which it may bring along, could not be unloaded anyway. */
+/* The handle is never closed: the C++ library that libxml2 may load cannot be unloaded
+ * anyway. */
 const char *xml_library_load(struct xml_library *library, struct arena *arena) {
   const uint64_t before = machine_own_memory();
   void *handle = dlopen(XML_LIBRARY_NAME, RTLD_NOW | RTLD_LOCAL);

@@ -1,8 +1,8 @@
 /* xml_library.h - libxml2's functions, loaded when the first XML is read.
  *
- * Linked to the program, libxml2 would bring ICU and the C++ library into every start: two to
- * three MiB and half of the time, for models that are no XML. So only its headers are needed to
- * build; its types are those of the headers, and the name that is loaded has their version.
+ * Linking libxml2 would load ICU and the C++ library at every start, which costs 2 to 3 MiB and
+ * half of the start-up time even for other languages. The build needs only its headers. They
+ * supply the function types, and their version selects the library to load.
  */
 #ifndef CAIRN_LANG_PNML_XML_LIBRARY_H
 #define CAIRN_LANG_PNML_XML_LIBRARY_H
@@ -26,8 +26,8 @@ struct xml_library {
 #undef XML_LIBRARY_MEMBER
 };
 
-/* Loads it, for good, and charges what it takes to the arena's budget; jumps to the arena's
- * guard where that is exhausted. NULL, or why it cannot be loaded, as the loader says it. */
+/* Loads the library permanently and charges its memory to the arena's budget; jumps to the
+ * arena's guard if that is exhausted. Returns NULL, or the dynamic loader's error message. */
 const char *xml_library_load(struct xml_library *, struct arena *);
 
 #endif

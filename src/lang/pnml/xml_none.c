@@ -1,4 +1,4 @@
-/* xml_none.c - what there is in place of xml.c where this program is built without libxml2. */
+/* xml_none.c - replaces xml.c in a build without libxml2. */
 #include "lang/pnml/xml.h"
 
 struct xml_node *xml_read(struct arena *arena, struct diag *diag, const struct source *source) {

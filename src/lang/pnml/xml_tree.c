@@ -1,4 +1,4 @@
-/* xml_tree.c - questions to a tree of elements. */
+/* xml_tree.c - accessors for the tree of elements, which do not need libxml2. */
 #include "lang/pnml/xml.h"
 
 #include <string.h>
