@@ -1,4 +1,4 @@
-/* find_word.c - words in a text, by which a language is recognised. */
+/* find_word.c - finds keywords in a text, so that a language can recognise its models. */
 #include "lang/lang.h"
 
 #include <ctype.h>

@@ -1,8 +1,7 @@
-/* formula.c - formulas of linear temporal logic, and automata from files, over the expressions
- * of any language.
+/* formula.c - turns LTL formulas and HOA automata into claims, for any language.
  *
- * A language says how one of its expressions becomes an atom (struct language_atoms); for
- * models that are an ir this is done here, once.
+ * A language supplies a callback that turns one of its expressions into an atom (struct
+ * language_atoms). All IR languages share the callback at the end of this file.
  */
 #include "lang/lang.h"
 #include "lang/ltl/claim.h"
@@ -15,7 +14,7 @@
 
 #define FORMULA_WIDTH 200u /* bytes of a formula that are shown */
 
-/* The largest automaton that is taken. */
+/* Limits on an automaton read from a file. */
 enum { MOST_STATES = 4096, MOST_EDGES = 65536 };
 
 struct reading {
@@ -25,7 +24,8 @@ struct reading {
   const char *text[LTL_ATOMS];
 };
 
-/* The same text is the same atom; a new one becomes one of the model. */
+/* Numbers the atoms of a formula. Equal texts share a number; a new one is added to the
+ * model. */
 static bool read_atom(void *context, struct diag *diag, struct span span, uint32_t *number) {
   struct reading *r = context;
   const char *text = source_squeeze(r->arena, span, UINT32_MAX);
@@ -117,7 +117,7 @@ static bool take(struct arena *arena, struct diag *diag, const struct source *so
   return n > 0;
 }
 
-/* ---- models that are no ir ---- */
+/* ---- models that bypass the IR ---- */
 
 bool language_read_claims(struct arena *arena, struct diag *diag,
                           const struct language_options *how,
@@ -141,7 +141,7 @@ bool language_read_claims(struct arena *arena, struct diag *diag,
   return true;
 }
 
-/* ---- models that are an ir ---- */
+/* ---- IR models ---- */
 
 struct asking {
   const struct language *language;

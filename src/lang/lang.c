@@ -1,4 +1,5 @@
-/* lang.c - which language a model is in, and what is the same in each. */
+/* lang.c - detects the language of a model, and adds invariants and measures in any
+ * language. */
 #include "lang/lang.h"
 
 #include "base/seam.h"

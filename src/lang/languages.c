@@ -1,6 +1,6 @@
-/* languages.c - the list of languages: one line for each.
+/* languages.c - the list of languages.
  *
- * Apart from lang.c, so that a program with other languages brings a list of its own.
+ * It is separate from lang.c, so that another program can link its own list.
  */
 #include "lang/lang.h"
 

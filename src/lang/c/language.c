@@ -1,7 +1,8 @@
-/* language.c - C as a language: a file that says what follows a state, compiled and run.
+/* language.c - the front end for models written in C, or compiled to a shared object.
  *
- * What such a file defines is in include/cairn/model.h. Conditions and formulas of the command
- * line are expressions of C over the names that the model declares.
+ * Such a model defines a successor function as include/cairn/model.h describes; src/foreign
+ * compiles and runs it. Conditions and formulas on the command line are C expressions over the
+ * names that the model declares.
  */
 #include "lang/lang.h"
 
@@ -19,7 +20,7 @@ struct reading {
     const struct source **at;
     uint32_t n, capacity;
   } texts;                       /* invariants, measures, atoms */
-  struct language_claims claims; /* with the hash of all that is read */
+  struct language_claims claims; /* its hash covers the model, defines, invariants and claims */
   struct foreign_asked asked;
 };
 
@@ -41,7 +42,7 @@ static bool add_atom(void *context, struct diag *diag, const struct source *text
   return true;
 }
 
-/* Invariants come before measures. */
+/* Collects the invariants, then the measures. Only invariants enter the hash. */
 static void add_questions(struct reading *r, const struct language_question *question,
                           uint32_t n) {
   for (uint32_t side = 0; side < 2; side++)

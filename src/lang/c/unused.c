@@ -1,7 +1,7 @@
-/* unused.c - definitions of the command line that a model in C never uses.
+/* unused.c - warns of -D definitions that a model in C never uses.
  *
- * A word anywhere in the text, even in a comment, is a use, and a header of the model's own may
- * use what the text does not: nothing is said then. So what is said is true.
+ * To avoid false warnings, a word counts as used anywhere in the text, even in a comment, and
+ * nothing is reported if the model includes a header of its own, which might use it.
  */
 #include "lang/c/unused.h"
 
@@ -12,7 +12,7 @@ static bool is_part(char c) {
   return isalnum((unsigned char)c) || c == '_';
 }
 
-/* The next word of the text from *at on, which moves behind it; or a length of 0. */
+/* Returns the next word from *at on, and advances *at past it. The span is empty at the end. */
 static struct span next_word(const struct source *source, uint32_t *at) {
   const char *text = source->text;
   uint32_t begin = *at, end;
@@ -45,7 +45,7 @@ static bool has_own_headers(const struct source *source) {
   return false;
 }
 
-/* The name in a directive that looks most like it, or NULL. */
+/* The most similar name in a preprocessor directive, or NULL. */
 static const char *closest(struct arena *arena, const struct source *source, const char *name) {
   struct {
     const char **at;

@@ -1,10 +1,11 @@
-/* unused.h - definitions of the command line that a model in C never uses. */
+/* unused.h - warns of -D definitions that a model in C never uses. */
 #ifndef CAIRN_LANG_C_UNUSED_H
 #define CAIRN_LANG_C_UNUSED_H
 
 #include "base/diag.h"
 
-/* A warning, with a name that looks like it, where the text does not use "NAME=VALUE". */
+/* Warns if the text never uses the name in `define` ("NAME=VALUE"), and suggests a similar
+ * one. */
 void c_warn_of_unused(struct arena *, struct diag *, const struct source *, const char *define);
 
 #endif
