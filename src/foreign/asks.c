@@ -1,6 +1,7 @@
-/* asks.c - conditions and numbers about the states of a model written in C, compiled.
+/* asks.c - compiles the command line's expressions over the states of a model written in C.
  *
- * One text for all of them, in which each name of the model is a macro that reads the state.
+ * All of them go into one C text, in which each name of the model is a macro that reads the
+ * state.
  */
 #include "foreign/asks.h"
 
@@ -13,8 +14,8 @@ static void write_variable(struct text *text, const struct cairn_variable *v) {
               v->n > 0 ? "" : "*", v->is_signed != 0 ? "" : "u", 8 * v->bytes, v->offset);
 }
 
-/* Labels are called by functions, which are made before any name of the model is a macro: it
- * may have a variable "label". */
+/* Labels are called through wrapper functions. These come before all macros, because the model
+ * may have a variable named "label", for example. */
 static void write_names(struct text *text, const struct cairn_model *model) {
   for (uint32_t i = 0; i < model->n_labels; i++)
     text_printf(text,
@@ -35,7 +36,8 @@ static void forget_names(struct text *text, const struct cairn_model *model) {
     text_printf(text, "#undef %s\n", model->label[i].name);
 }
 
-/* On one line, whose number says which it is. */
+/* Writes the function on line number + 1, so that a compiler error identifies the
+ * expression. */
 static void write_expression(struct text *text, const char *expression, uint32_t number) {
   text_printf(
       text,

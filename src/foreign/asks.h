@@ -1,7 +1,7 @@
-/* asks.h - conditions and numbers about the states of a model written in C, compiled.
+/* asks.h - compiles the command line's expressions over the states of a model written in C.
  *
- * They are expressions of C over the names of the model's variables and labels: `--invariant
- * 'head - tail <= 4'`, `--ltl '[] (full -> <> !full)'`.
+ * They are C expressions over the model's variables and labels, as in `--invariant 'head - tail
+ * <= 4'` or the atoms of `--ltl '[] (full -> <> !full)'`.
  */
 #ifndef CAIRN_FOREIGN_ASKS_H
 #define CAIRN_FOREIGN_ASKS_H
@@ -13,13 +13,14 @@
 
 #define ASKS_ABI 1u
 
+/* One function per expression. The generated code declares the same layout. */
 struct asks {
   uint32_t abi, n;
   int64_t (*const *value)(const struct cairn_model *, const unsigned char *state);
 };
 
-/* NULL with one sentence in *why if one of them, that with this number (TS_NONE: not known),
- * is no expression over the model. */
+/* Compiles n expressions; the code lives as long as the arena. On failure, returns NULL with a
+ * message in *why and the index of the faulty expression, or TS_NONE, in *number. */
 const struct asks *asks_open(struct arena *, const struct cairn_model *,
                              const char *const *expression, uint32_t n, enum native_compiler,
                              const char **why, uint32_t *number);

@@ -1,5 +1,8 @@
-/* explain.c - what a model written in C says of a state in which nothing follows, and the
- * values with which a condition of the command line fails. */
+/* explain.c - explains deadlocks and failed invariants of a model written in C.
+ *
+ * The model's `explain` function describes a deadlock. For an invariant of the command line,
+ * the values of the names in its text are shown.
+ */
 #include "foreign/foreign.h"
 
 #include <ctype.h>
@@ -7,10 +10,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* ---- who is stuck ---- */
+/* ---- deadlocks ---- */
 
-/* The model's function may crash, and is left then: what it tells goes to room that is there
- * before. */
+/* The model's function may crash and be abandoned, so its reports go into preallocated
+ * buffers. */
 #define TOLD_MOST 64u /* statements */
 #define TOLD_NAME 80u
 #define TOLD_TEXT 240u
@@ -22,7 +25,7 @@ struct told {
 };
 
 struct telling {
-  struct cairn_stuck stuck; /* first: the model gives it back */
+  struct cairn_stuck stuck; /* first, because the model passes it back */
   const struct foreign *f;
   const uint8_t *state;
   struct told *told;
@@ -61,7 +64,7 @@ static struct ts_place place_of(const struct foreign *f, uint32_t line) {
   return line == 0 ? nowhere : there;
 }
 
-/* What is told of one process in a row is about the same one. */
+/* Groups consecutive entries with the same process name into one waiting process. */
 static void gather(const struct telling *t, struct arena *arena, struct ts_waiters *out) {
   struct ts_waiter *list = ARENA_ARRAY(arena, t->n, struct ts_waiter), *last = NULL;
   struct ts_need *need = ARENA_ARRAY(arena, t->n, struct ts_need);
@@ -96,7 +99,8 @@ void foreign_waiters(const struct ts_explain *x, const uint8_t *state, struct ar
 
 #define ELEMENTS_MOST 8u
 
-/* The values of a variable: one, or those of its elements; `index`: what follows its name. */
+/* Formats "name = value". `index` is the text after the name: a constant index there selects
+ * one element of an array, and otherwise the first elements are shown. */
 static const char *values_of(const struct foreign *f, const struct ts_variable *v,
                              const char *index, const uint8_t *state, struct arena *arena) {
   char text[200];
@@ -144,7 +148,7 @@ static bool is_listed(const char *all, const char *one) {
   return false;
 }
 
-/* Conditions of the model are functions: nothing is known of what they read. */
+/* The model's own invariants are functions, so the variables that they read are unknown. */
 const char *foreign_values(const struct ts_explain *x, uint32_t property, const uint8_t *state,
                            struct arena *arena) {
   const struct foreign *f = x->model;

@@ -1,4 +1,4 @@
-/* foreign.c - a model written in C is opened, and gets what the command line asks. */
+/* foreign.c - opens a model written in C, and adds the properties of the command line. */
 #include "foreign/foreign.h"
 
 #include "base/clock.h"
@@ -10,7 +10,8 @@ static void let_go(void *unused) {
   guard_close();
 }
 
-/* All initial states, in one call, so that it meets a limit as any other. */
+/* All initial states are computed in one guarded call, so that the time limit can abort it like
+ * any other. */
 struct beginnings {
   const struct foreign *f;
   uint8_t *row;
@@ -25,8 +26,9 @@ static void begin_all(void *context) {
   }
 }
 
-/* What crashes before a search has nobody to report it to but its user. What meets the time
- * limit does so again in the search, which can say so. */
+/* Checks that `initial` does not crash. No search is running yet, so a crash is reported as an
+ * error in the input. Hitting the time limit is not: that recurs in the search, which reports
+ * it. */
 static bool begins(const struct foreign *f, struct arena *arena, struct diag *diag,
                    const struct foreign_order *order) {
   struct beginnings b = {f, ARENA_ARRAY(arena, ts_stride(&f->shape), uint8_t), 0};
@@ -39,7 +41,7 @@ static bool begins(const struct foreign *f, struct arena *arena, struct diag *di
   return false;
 }
 
-/* A line without the blanks in front; 0: no place. */
+/* The span of a line without its indentation; empty if the line is 0 or out of range. */
 static struct span span_of(const struct source *source, uint32_t line) {
   if (line == 0 || line > source->n_lines)
     return (struct span){0};
@@ -50,7 +52,7 @@ static struct span span_of(const struct source *source, uint32_t line) {
   return (struct span){source, begin, end};
 }
 
-/* The model, compiled or loaded, with the guard that its calls need. */
+/* Compiles or loads the model, and installs the crash guard until the arena is closed. */
 static const struct cairn_model *open_program(struct arena *arena, struct diag *diag,
                                               const struct foreign_order *order) {
   const struct program_order program = {.path = order->source->name,
@@ -91,7 +93,7 @@ static const struct cairn_model *take_functions(struct diag *diag,
   return NULL;
 }
 
-/* A model of an earlier number of the header, without what that had not. */
+/* Copies a model into the current struct. Members that its version lacks are zero. */
 static const struct cairn_model *complete(struct arena *arena,
                                           const struct cairn_model *model) {
   static const size_t bytes[] = {[FOREIGN_OLDEST] = offsetof(struct cairn_model, print_state),

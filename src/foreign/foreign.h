@@ -1,7 +1,8 @@
-/* foreign.h - a model written in C as a transition system: include/cairn/model.h at the door.
+/* foreign.h - adapts a model written in C (include/cairn/model.h) to the next-state interface.
  *
- * The door's events are the model's actions, and for each the number of its successor. An
- * action more than the model has is that of its code crashing: such an event is a model error.
+ * An event is one of the model's actions, with the index of a successor of that action. One
+ * extra action stands for a crash of the model's code or a breach of its contract; such an
+ * event is a model error.
  */
 #ifndef CAIRN_FOREIGN_FOREIGN_H
 #define CAIRN_FOREIGN_FOREIGN_H
@@ -17,63 +18,66 @@
 #include "ts/ts.h"
 
 struct foreign {
-  struct ts_shape shape; /* first: words know the shape only */
+  struct ts_shape shape; /* first, because the print functions get only the shape */
   struct ts_words words;
   struct ts_notes notes;
   struct ts_explain explain;
   struct ts ts;
-  struct ts_code code;             /* foreign_code, but for what the model has not */
-  const struct cairn_model *model; /* as of this version of the header */
-  bool is_trusted;                 /* its calls are not guarded: they are the caller's own */
-  const struct asks *asks;         /* what the command line asks of states */
-  uint32_t crash_action;           /* its number */
-  uint32_t crash_fault;    /* the fault of the first crash; before it those of this file */
-  const uint64_t *changed; /* [word of the state]: the components that it is part of */
-  bool *words_are_endless; /* those that did not come to an end are not asked for again */
-  const uint32_t *number;  /* [variable of the shape]: the model's, or TS_NONE: bytes of none */
+  struct ts_code code; /* foreign_code, without the functions that the model lacks */
+  const struct cairn_model *model; /* a copy, extended to the current version of the struct */
+  bool is_trusted;                 /* callbacks of a library client, which are not guarded */
+  const struct asks *asks;         /* the expressions of the command line */
+  uint32_t crash_action;           /* the number of the extra action */
+  /* the first fault for crashes; those of enum foreign_fault precede it */
+  uint32_t crash_fault;
+  const uint64_t *changed; /* [word of the state]: bitmap of the components that overlap it */
+  bool *words_are_endless; /* a print function was aborted, so none is called again */
+  /* [variable of the shape]: its index in the model; TS_NONE: undeclared bytes */
+  const uint32_t *number;
 };
 
-/* What is wrong with the model's own word; they come after the model's errors. */
+/* Breaches of the model's contract. These faults are numbered after the model's own errors. */
 enum foreign_fault {
-  FOREIGN_NO_ACTION, /* a successor of an action that there is not */
-  FOREIGN_NO_ERROR,  /* an error that there is not */
-  FOREIGN_ORDER,     /* a successor of an earlier action than the one before */
+  FOREIGN_NO_ACTION, /* the action number is out of range */
+  FOREIGN_NO_ERROR,  /* the error number is out of range */
+  FOREIGN_ORDER,     /* actions were not reported in ascending order */
   FOREIGN_FAULTS
 };
 
-/* The number of the header whose models are still read. */
+/* The oldest version of cairn/model.h that is still accepted. */
 #define FOREIGN_OLDEST 1u
 
 struct foreign_order {
   const struct source *source; /* the text, or the bytes of a shared object */
   bool is_object;
-  const struct cairn_model *functions; /* of this process, in place of a text; or NULL */
+  /* callbacks in this process, instead of a text; or NULL */
+  const struct cairn_model *functions;
   enum native_compiler compiler;
   const char *const *define; /* "NAME" or "NAME=VALUE" */
   uint32_t n_defines;
-  uint64_t hash; /* of all that changes what the model means */
+  uint64_t hash; /* of everything that affects the model's meaning */
 };
 
-/* Compiles the model and looks at what it says of itself; it is ready to run after
- * foreign_finish(). Lives in the arena. NULL after a message. */
+/* Compiles or loads the model and validates its description. The result lives in the arena, and
+ * can run after foreign_finish(). NULL after an error, which is in the diag. */
 struct foreign *foreign_open(struct arena *, struct diag *, const struct foreign_order *);
 
-/* What the command line asks: `asks` was compiled for this model. */
+/* The properties of the command line. `exprs` must have been compiled for this model. */
 struct foreign_asked {
   const struct asks *asks;
-  const char *const
-      *text; /* of each: first the invariants, then the measures, then the atoms */
+  const char *const *text; /* of each expression: invariants, then measures, then atoms */
   uint32_t n_invariants, n_measures, n_atoms;
   const struct claim *claim;
   uint32_t n_claims;
 };
+/* Adds the properties to the model and completes its ts. */
 void foreign_finish(struct foreign *, struct arena *, const struct foreign_asked *);
 
 static inline const struct foreign *foreign_of(const struct ts *ts) {
   return ts->self;
 }
 
-/* A call into the model's code. */
+/* Calls into the model's code, guarded against crashes unless it is trusted. */
 static inline enum guard_crash foreign_call(const struct foreign *f, void (*call)(void *),
                                             void *argument) {
   if (!f->is_trusted)
@@ -82,7 +86,8 @@ static inline enum guard_crash foreign_call(const struct foreign *f, void (*call
   return GUARD_FINE;
 }
 
-/* The parts of it: shape.c, step.c, words.c, explain.c. */
+/* The rest is internal to this folder. foreign_shape() validates the model's description and
+ * builds the shape; it returns false after an error. */
 bool foreign_shape(struct foreign *, struct arena *, struct diag *,
                    const struct foreign_order *);
 extern const struct ts_code foreign_code;
@@ -95,7 +100,7 @@ void foreign_word_state(const struct ts_shape *, const uint8_t *state, char *tex
 bool foreign_label(const struct foreign *, uint32_t label, const uint8_t *state);
 void foreign_waiters(const struct ts_explain *, const uint8_t *state, struct arena *,
                      struct ts_waiters *);
-/* The values of the names in a condition of the command line. */
+/* Lists the values of the names in an invariant of the command line. May return NULL. */
 const char *foreign_values(const struct ts_explain *, uint32_t property, const uint8_t *state,
                            struct arena *);
 

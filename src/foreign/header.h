@@ -1,4 +1,4 @@
-/* header.h - include/cairn/model.h, as it was when this program was built. */
+/* header.h - the text of include/cairn/model.h, embedded at build time. */
 #ifndef CAIRN_FOREIGN_HEADER_H
 #define CAIRN_FOREIGN_HEADER_H
 

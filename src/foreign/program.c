@@ -1,7 +1,7 @@
-/* program.c - a user's C text, or shared object, as running code.
+/* program.c - compiles a user's C text, or loads a shared object, into this process.
  *
- * The header that it includes is part of this program, so that the two fit: it is written to a
- * private folder for as long as the compiler runs.
+ * The text includes cairn/model.h. That header is embedded in Cairn, so that the two always
+ * match, and is written to a private folder while the compiler runs.
  */
 #include "foreign/program.h"
 
@@ -43,7 +43,7 @@ static bool write_header(const char *folder) {
 
 /* ---- compiling ---- */
 
-/* Lines of the text keep their numbers and the name of the file. */
+/* Prepends the prologue and the defines. The text keeps its line numbers and file name. */
 static void write_text(struct text *text, const struct program_order *order) {
   text_puts(text, users_prologue);
   for (uint32_t i = 0; i < order->n_defines; i++) {

@@ -1,8 +1,8 @@
-/* shape.c - what a model written in C says of itself, as facts at the door.
+/* shape.c - validates the description of a model written in C, and builds its ts_shape.
  *
- * Every byte of a state is part of a slot: where no variable is declared, bytes are variables
- * of their own, so that no store takes them for unused ones. A component is what the model
- * names so, in a row; there are no more than a search's marks can tell apart.
+ * Every byte of a state belongs to a slot. Undeclared bytes become variables of their own, so
+ * that no store treats them as unused. Adjacent variables with the same component name form a
+ * component. There are at most 63, so that each has its own bit in ts_edge.changed.
  */
 #include "foreign/foreign.h"
 
@@ -18,8 +18,8 @@ struct shaping {
   struct diag *diag;
   const struct foreign_order *order;
   const struct cairn_model *model;
-  uint32_t *at;    /* [byte]: the variable it begins or belongs to, plus 1; 0: none */
-  uint32_t *group; /* [variable of the model]: the item of its group */
+  uint32_t *at;    /* [byte]: the variable that it belongs to, plus 1; 0: none */
+  uint32_t *group; /* [variable of the model]: its item in read and write sets */
 };
 
 static bool complain(const struct shaping *s, const char *sentence) {
@@ -28,7 +28,7 @@ static bool complain(const struct shaping *s, const char *sentence) {
   return false;
 }
 
-/* ---- whether it is in order ---- */
+/* ---- validation ---- */
 
 static bool is_name(const char *name) {
   if (name == NULL || (!isalpha((unsigned char)*name) && *name != '_'))
@@ -124,7 +124,7 @@ static bool check_all(struct shaping *s) {
 
 /* ---- variables, slots, components ---- */
 
-/* Room for what is built byte by byte: there are no more of each than bytes. */
+/* The arrays under construction. A state has no more variables or slots than bytes. */
 struct building {
   struct ts_variable *variable;
   struct ts_slot *slot;
@@ -168,7 +168,8 @@ static void add_declared(struct shaping *s, struct building *b, uint32_t i) {
   b->n_variables++;
 }
 
-/* Bytes up to the next variable, as an array. */
+/* Adds the bytes up to the next declared variable as an array. Returns the offset after
+ * them. */
 static uint32_t add_undeclared(struct shaping *s, struct building *b, uint32_t from) {
   uint32_t to = from;
   while (to < s->model->state_bytes && s->at[to] == 0)
@@ -284,6 +285,8 @@ static void add_groups(struct shaping *s) {
   shape->n_groups = shape->n_variables + 1;
 }
 
+/* Builds the read or write sets. An action that declares none accesses all slots, except that
+ * the crash action writes nothing. */
 static void add_sets(struct shaping *s, struct ts_rows *rows, bool writes) {
   const struct foreign *f = s->f;
   const struct cairn_action *action = s->model->action;

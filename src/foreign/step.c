@@ -1,8 +1,9 @@
-/* step.c - a model written in C at the door: its successors, one call for each state.
+/* step.c - implements ts_code for a model written in C.
  *
- * The model calls back for each successor, which is copied to its row. The door asks from a
- * cursor on, so a callback counts, and leaves out what comes before. Whether the model keeps to
- * what its header promises is looked at here, for the rest of the program relies on it.
+ * The model's successor function calls back with each successor, which is copied to a row. The
+ * function cannot be resumed, so a call with a cursor runs it again and skips the earlier
+ * events. The contract of cairn/model.h is checked here, because the rest of Cairn relies on
+ * it.
  */
 #include "foreign/foreign.h"
 
@@ -11,13 +12,13 @@
 #include <string.h>
 
 struct giving {
-  struct cairn_out out; /* first: the model gives it back */
+  struct cairn_out out; /* first, because the model passes it back */
   const struct foreign *f;
   const uint8_t *state;
   const uint64_t *skip;
   struct ts_batch *batch;
-  struct ts_event from, at; /* asked from there on; the last successor's, and whether */
-  bool has_begun, is_over;  /* there was one; no more are wanted */
+  struct ts_event from, at; /* the cursor; the event of the last successor */
+  bool has_begun, is_over;  /* `at` is valid; further successors are ignored */
   bool is_full;
 };
 
@@ -25,6 +26,7 @@ static bool is_before(struct ts_event a, struct ts_event b) {
   return a.action < b.action || (a.action == b.action && a.choice < b.choice);
 }
 
+/* The bitmap of the components that may differ between a state and its successor. */
 static uint64_t changes(const struct foreign *f, const uint8_t *state, const uint8_t *row) {
   uint64_t changed = 0;
   const uint64_t *old = (const uint64_t *)(const void *)state;
@@ -58,13 +60,13 @@ static void append(struct giving *g, struct ts_event event, enum ts_fault_kind k
                        .changed = state == NULL ? 0 : changes(g->f, g->state, row)};
 }
 
-/* What the model broke is one more event, its last. */
+/* Reports a crash or a breach of contract as the state's last event. */
 static void stop_with(struct giving *g, uint32_t fault) {
   append(g, (struct ts_event){g->f->crash_action, 0}, TS_MODEL_ERROR, fault, NULL);
   g->is_over = true;
 }
 
-/* The event of the next successor; false if the model breaks its promise. */
+/* Sets g->at to the event of the next successor. False if the action breaks the contract. */
 static bool next_event(struct giving *g, uint32_t action) {
   const uint32_t faults = g->f->crash_fault - FOREIGN_FAULTS;
   if (action >= g->f->crash_action) {
@@ -131,7 +133,7 @@ static void begin(void *context) {
   b->f->model->initial(b->which, b->row);
 }
 
-/* It has been called before, and did not crash. */
+/* foreign_open() has already checked that this call does not crash. */
 static uint32_t initial(const struct ts *ts, uint32_t which, uint8_t *row) {
   struct beginning b = {foreign_of(ts), which, row};
   foreign_call(b.f, begin, &b);
@@ -154,7 +156,8 @@ static void ask(void *context) {
       a->own != NULL ? a->own(a->state) : a->f->asks->value[a->asked](a->f->model, a->state);
 }
 
-/* A condition of the model, or what is asked; *fault as ever. */
+/* Evaluates the model's predicate `own`, or if that is NULL the command line's expression
+ * number `expression`. *fault is the fault of a crash, or TS_NONE. */
 static int64_t value_of(const struct foreign *f, int (*own)(const void *), uint32_t asked,
                         const uint8_t *state, uint32_t *fault) {
   struct asking a = {f, own, asked, state, 0};
@@ -183,7 +186,7 @@ static uint32_t violated(const struct ts *ts, const uint8_t *state, uint32_t len
   return f->shape.n_properties;
 }
 
-/* Measures are 32 bits wide: what is beyond is cut to the last one. */
+/* Measures are 32 bits wide; larger values saturate. */
 static int32_t measure(const struct ts *ts, const uint8_t *state, uint32_t length,
                        uint32_t which) {
   const struct foreign *f = foreign_of(ts);

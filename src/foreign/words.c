@@ -1,4 +1,4 @@
-/* words.c - how a model written in C prints its values and events. */
+/* words.c - prints the values, events and states of a C model with its own print functions. */
 #include "foreign/foreign.h"
 
 #include <stdio.h>
@@ -30,7 +30,8 @@ static void print_event(void *context) {
   p->model->print_event(p->state, p->which, p->index, p->text, p->size);
 }
 
-/* Texts end where their room does, whatever the model writes. */
+/* Calls a print function, unless one has hung before, and terminates the text whatever it
+ * wrote. */
 static void say(const struct foreign *f, void (*call)(void *), struct printing *p) {
   if (*f->words_are_endless)
     return;
