@@ -1,4 +1,4 @@
-/* errors.c - what all files of the library need: the last error, and numbers as in C. */
+/* errors.c - helpers for all files of the library: the last error, and the locale. */
 #include "library/library.h"
 
 #include <stdarg.h>

@@ -1,9 +1,8 @@
 /* library.c - Cairn as a library: a handle, its model and options, and the run.
  *
- * A handle makes a command line of what it is told, and then the same code reads it and runs
- * that `cairn check` does (driver_run()). So names, values, refusals and figures cannot differ.
- * What is of the process and not of a run is left alone: signals, standard streams, the
- * language of numbers.
+ * A handle turns its settings into a command line, which the same code parses and runs as for
+ * `cairn check` (driver_run()). Option names, values, errors and statistics therefore cannot
+ * differ. Process-wide state is left alone: signals, the standard streams and the locale.
  */
 #include "library/library.h"
 
@@ -34,7 +33,7 @@ struct cairn *cairn_open(void) {
   return NULL;
 }
 
-/* What is known of the last run. */
+/* Frees the results of the last run. */
 static void forget_run(struct cairn *c) {
   library_forget_steps(c);
   driver_close(c->driver);
@@ -67,7 +66,7 @@ void cairn_close(struct cairn *c) {
 
 /* ---- the model ---- */
 
-/* A copy with a NUL after it; NULL: no memory. */
+/* A NUL-terminated copy, or NULL if memory ran out. */
 static char *copy(const char *text, size_t length) {
   char *at = malloc(length + 1);
   if (at == NULL)
@@ -77,13 +76,14 @@ static char *copy(const char *text, size_t length) {
   return at;
 }
 
+/* Replaces the model. Takes ownership of `text`, also on failure. */
 static int set_model(struct cairn *c, const char *name, char *text, struct given_model given) {
   char *own = copy(name, strlen(name));
   if (own == NULL) {
     free(text);
     return library_fail(c, "out of memory");
   }
-  forget_run(c); /* which has pointers into these */
+  forget_run(c); /* it points into the old model and text */
   free(c->model);
   free(c->text);
   c->model = own;
@@ -130,7 +130,7 @@ int cairn_model_functions(struct cairn *c, const char *name, const struct cairn_
 
 /* ---- options ---- */
 
-/* Room for a command line, "cairn check WORDS -- MODEL". */
+/* A command line, "cairn check OPTIONS -- MODEL", with the buffer that its parser needs. */
 struct line {
   char **argv;
   int argc;
@@ -162,7 +162,7 @@ static bool make_line(const struct cairn *c, const char *model, struct line *lin
   return true;
 }
 
-/* Of what the command line has, but a program has no use for. */
+/* True, with the error set, if an option makes sense only on the command line. */
 static bool is_for_terminals(struct cairn *c, const struct options *o) {
   const char *json = o->value[OPTION_JSON].text;
   if (o->value[OPTION_MPI].given)
@@ -173,7 +173,7 @@ static bool is_for_terminals(struct cairn *c, const struct options *o) {
   return library_fail(c, "--json - is for the command line: cairn_json() has the object");
 }
 
-/* Whether the words so far make sense; NULL, or why not is noted. */
+/* Checks the options set so far. Returns 0, or -1 with the error set. */
 static int judge_words(struct cairn *c) {
   struct line line;
   if (!make_line(c, c->model == NULL ? "model" : c->model, &line))
@@ -240,7 +240,7 @@ static bool show_progress(void *context, const struct search_figures *figures) {
   return goes_on;
 }
 
-/* The reason why there is no answer, as the error of the run. */
+/* Sets the error to the reason why the run gave no answer, or clears it. */
 static void note_reason(struct cairn *c) {
   char *reason = outcome_reason(driver_result(c->driver)->outcome);
   c->error[0] = '\0';
@@ -249,12 +249,13 @@ static void note_reason(struct cairn *c) {
   free(reason);
 }
 
-/* False: not even its messages have memory. */
+/* Runs the check, and takes ownership of the line's arrays. False if memory ran out before
+ * there was an outcome. */
 static bool check_it(struct cairn *c, const struct line *line) {
   struct options *o = &c->options;
   c->argv = line->argv;
   c->room = line->room;
-  options_parse(o, line->argc, line->argv, line->room); /* the driver reports a problem */
+  options_parse(o, line->argc, line->argv, line->room); /* the driver reports any error */
   c->messages = open_memstream(&c->said[LIBRARY_MESSAGES], &c->said_bytes);
   if (c->messages == NULL)
     return false;

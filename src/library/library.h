@@ -1,7 +1,7 @@
-/* library.h - a handle of the library (include/cairn/cairn.h), for the files that make it.
+/* library.h - the handle of libcairn (include/cairn/cairn.h). Private to this folder.
  *
- * library.c gives it a model and options and lets it run; results.c is what came of it,
- * and steps.c the counterexample.
+ * library.c sets the model and options and runs the check, results.c returns its results, and
+ * steps.c its counterexample.
  */
 #ifndef CAIRN_LIBRARY_LIBRARY_H
 #define CAIRN_LIBRARY_LIBRARY_H
@@ -13,7 +13,7 @@
 #include <locale.h>
 #include <stdatomic.h>
 
-/* The texts that are handed out, each made when it is asked for. */
+/* The texts that the library returns, each built on demand. */
 enum library_text {
   LIBRARY_MESSAGES,
   LIBRARY_SENTENCE,
@@ -23,40 +23,41 @@ enum library_text {
   LIBRARY_TEXTS
 };
 
-struct library_steps; /* the counterexample, once somebody asks for a step */
+struct library_steps; /* the counterexample, replayed when a step is first requested */
 
 struct cairn {
   struct {
-    char **at; /* "--store=tree": owned, as is what they are parsed from */
+    char **at; /* such as "--store=tree"; owned by the handle */
     uint32_t n;
   } words;
-  char *model, *text; /* its name, and what it consists of, or NULL */
+  char *model, *text; /* owned: the model's name, and its text or NULL */
   struct given_model given;
   int (*progress)(void *context, const struct cairn_progress *);
   void *context;
   atomic_bool stop;
-  locale_t plain, outside; /* numbers are written as in C, whatever the program's language is */
+  locale_t plain, outside; /* the "C" locale, for numbers; the caller's locale */
   char error[700];
 
   /* Of the last run. */
   struct options options;
   struct option_given *room;
   char **argv;
-  FILE *messages;            /* they go to the first of `said` */
+  FILE *messages;            /* writes to output[LIBRARY_MESSAGES] */
   struct driver *driver;     /* or NULL */
-  char *said[LIBRARY_TEXTS]; /* NULL: not made yet */
+  char *said[LIBRARY_TEXTS]; /* NULL: not built yet */
   size_t said_bytes;         /* of the messages */
   struct library_steps *steps;
 };
 
-/* errors.c: notes a sentence, and returns -1. */
+/* Sets the text of cairn_error(), and returns -1. */
 int library_fail(struct cairn *, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
-/* Around all that writes or reads numbers, in this thread. */
+/* Switch this thread to the "C" locale and back, around all code that formats or parses
+ * numbers. */
 void library_enter(struct cairn *);
 void library_leave(struct cairn *);
 
-/* steps.c: frees the counterexample. */
+/* Frees the replayed counterexample. */
 void library_forget_steps(struct cairn *);
 
 #endif

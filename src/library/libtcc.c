@@ -1,9 +1,9 @@
-/* libtcc.c - the three variables of the C library that libtcc uses, under names of our own.
+/* libtcc.c - private copies of the three C library variables that libtcc uses.
  *
- * The archive of libtcc is compiled for programs: it reaches variables of other libraries in a
- * way that a shared library cannot. In the copy that goes into libcairn.so they have these
- * names (see meson.build), and are set when it is loaded. Nothing is written to the streams, as
- * the compiler's messages are caught.
+ * libtcc's archive is compiled for executables, and refers to variables of other libraries in a
+ * way that a shared library cannot. In the copy that goes into libcairn.so, those references
+ * are renamed to these variables (see meson.build), which are set at load time. Nothing is
+ * written to the streams, because the compiler's messages are captured.
  */
 #include <stdio.h>
 #include <unistd.h>

@@ -1,6 +1,7 @@
-/* results.c - what came of a run of the library, as text and as numbers.
+/* results.c - the results of a library run, as text and as numbers.
  *
- * Each text is made when it is asked for, from the same outcome from which the command prints.
+ * Each text is built on demand, from the same outcome that the command line prints. Statistics
+ * are looked up in the JSON report.
  */
 #include "library/library.h"
 
@@ -36,7 +37,7 @@ static void write_run_json(struct cairn *c, FILE *out) {
   outcome_write_run_json(driver_result(c->driver)->outcome, out);
 }
 
-/* The text of that kind, made if it is not there yet; NULL: there was no run, or no memory. */
+/* Returns a text, building it on first use. NULL if there was no run or memory ran out. */
 static const char *text_of(struct cairn *c, enum library_text kind,
                            void (*write)(struct cairn *, FILE *)) {
   if (c->said[kind] != NULL || c->driver == NULL)
@@ -80,7 +81,7 @@ const char *cairn_run_json(struct cairn *c) {
   return cairn_has_run(c) ? text_of(c, LIBRARY_RUN_JSON, write_run_json) : NULL;
 }
 
-/* ---- figures ---- */
+/* ---- statistics ---- */
 
 struct asked {
   const char *name;

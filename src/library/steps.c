@@ -1,7 +1,7 @@
-/* steps.c - the counterexample of a run of the library, step by step.
+/* steps.c - the counterexample of a library run, step by step.
  *
- * The run is gone once when somebody first asks, and its states are kept: whoever shows a run
- * goes back and forth in it.
+ * The trail is replayed on the first request and all its states are kept, because a client that
+ * displays it moves back and forth.
  */
 #include "library/library.h"
 
@@ -14,9 +14,9 @@
 struct library_steps {
   const struct ts *ts;
   struct budget *budget;
-  uint32_t n; /* states that are there, the initial one included */
+  uint32_t n; /* states stored, including the initial one */
   uint32_t stride, most;
-  uint8_t *state;   /* most * stride bytes */
+  uint8_t *state;   /* capacity * stride bytes */
   uint32_t *length; /* of each; 0: the event led to no state */
   struct ts_event *event;
   struct inside inside;
@@ -73,7 +73,7 @@ static bool keep(void *context, uint32_t n, const struct ts_edge *edge, const ui
   return true;
 }
 
-/* The states of the run; NULL: there is none, or no memory for them. */
+/* Replays the counterexample on first use. NULL if there is none or memory ran out. */
 static struct library_steps *steps_of(struct cairn *c) {
   const struct search_trail *trail = trail_of(c);
   if (c->steps != NULL || trail == NULL)
@@ -102,7 +102,7 @@ static struct library_steps *steps_of(struct cairn *c) {
   return NULL;
 }
 
-/* The state after a step; that before it where it led to none. */
+/* The state after a step, or the one before it if the step was a model error. */
 static const uint8_t *state_of(const struct library_steps *s, uint32_t step) {
   if (step > 0 && s->length[step] == 0)
     step--;
