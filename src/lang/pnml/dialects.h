@@ -4,27 +4,28 @@
 
 #include "base/source.h"
 
-enum dialect_where {              /* where a name occurs: a set of these flags */
-                     IN_ROOT = 1, /* an element or attribute in <pnml> */
-                     IN_NET = 2,  /* in a net or page */
-                     IN_PLACE = 4,
-                     IN_TRANSITION = 8,
-                     IN_ARC = 16,
-                     IN_LABEL = 32,  /* in a label that is read */
-                     IN_FINALS = 64, /* in the list of final markings */
-                     /* in a known <toolspecific>, or the key of a <property> there */
-                     IN_TOOL = 128,
-                     IN_REFERENCE = 256,
-                     IN_TEXT = 512,  /* in the value of a label */
-                     IN_HIGH = 1024, /* in a high-level label */
-                     IN_TERM = 2048, /* anywhere in the <structure> of such a label */
-                     AS_TOOL = 4096, /* the name of a tool */
-                     AS_NET_TYPE = 8192,
-                     AS_ARC_TYPE = 16384,
-                     AS_NODE_TYPE = 32768,
-                     AS_SPACE = 65536, /* the prefix of a namespace */
-                     /* the extension or root element of another file format */
-                     AS_FORMAT = 131072
+/* Where a name occurs. A row of the table has a set of these flags. */
+enum dialect_where {
+  IN_ROOT = 1, /* an element or attribute in <pnml> */
+  IN_NET = 2,  /* in a net or page */
+  IN_PLACE = 4,
+  IN_TRANSITION = 8,
+  IN_ARC = 16,
+  IN_LABEL = 32,  /* in a label that is read */
+  IN_FINALS = 64, /* in the list of final markings */
+  /* in a known <toolspecific>, or the key of a <property> there */
+  IN_TOOL = 128,
+  IN_REFERENCE = 256,
+  IN_TEXT = 512,  /* in the value of a label */
+  IN_HIGH = 1024, /* in a high-level label */
+  IN_TERM = 2048, /* anywhere in the <structure> of such a label */
+  AS_TOOL = 4096, /* the name of a tool */
+  AS_NET_TYPE = 8192,
+  AS_ARC_TYPE = 16384,
+  AS_NODE_TYPE = 32768,
+  AS_SPACE = 65536, /* the prefix of a namespace */
+  /* the extension or root element of another file format */
+  AS_FORMAT = 131072
 };
 
 enum dialect_meaning {
