@@ -1,9 +1,10 @@
-/* acceptance.c - what processes accept that are not the property, as a claim.
+/* acceptance.c - builds a claim from the accept sections of ordinary processes, as opposed to
+ * the property process.
  *
- * A run is accepted if one of them accepts it. Of accepting states, as most have, that is a
- * cycle through one of any process. Where some process has more to say, the automaton guesses
- * first whose acceptance it is, and goes on in a state of this process; what it reads there is
- * which marks the location has.
+ * A run is accepted if any process accepts it. Usually all have Büchi acceptance, and the claim
+ * just looks for a cycle through an accepting location. Otherwise the automaton first guesses a
+ * process and moves to a state for it. There it loops, and each step has the marks of that
+ * process's current location.
  */
 #include "lang/dve/condition.h"
 
@@ -11,7 +12,7 @@
 #include "lang/ltl/remove_fin.h"
 #include "lang/ltl/syntax.h"
 
-/* That the process is where `chosen` says: NULL if nowhere. */
+/* Returns `any` or-ed with a test for each `chosen` location of p. NULL stands for false. */
 static struct ir_expr *at_any(struct dve_lower *l, struct ir_process *p, const bool *chosen,
                               struct ir_expr *any) {
   for (uint32_t k = 0; k < p->n_locations; k++) {
@@ -24,7 +25,7 @@ static struct ir_expr *at_any(struct dve_lower *l, struct ir_process *p, const b
   return any;
 }
 
-/* ---- accepting states ---- */
+/* ---- Büchi acceptance ---- */
 
 static struct ir_expr *accepting(struct dve_lower *l) {
   struct ir_expr *any = NULL;
@@ -39,7 +40,7 @@ static struct ir_expr *accepting(struct dve_lower *l) {
   return any;
 }
 
-/* ---- of every kind ---- */
+/* ---- general acceptance ---- */
 
 struct acceptances {
   struct dve_lower *l;
@@ -55,7 +56,8 @@ static void add_edge(struct acceptances *a, struct buchi_edge e) {
   *ARENA_PUSH(a->l->arena, &a->edges) = e;
 }
 
-/* An edge for all locations with the same marks as this one. */
+/* Adds one atom and self-loop for all locations with the same marks as location `at`, unless an
+ * earlier one of them has done so. */
 static void add_alike(struct acceptances *a, struct ir_process *p, uint32_t state, uint32_t at,
                       uint64_t here) {
   const uint64_t *marks = a->condition.marks;
@@ -77,8 +79,9 @@ static void add_alike(struct acceptances *a, struct ir_process *p, uint32_t stat
                                   .label = label_of_cube(a->l->arena, cube)});
 }
 
-/* `here` is a mark that only the state of this process has, so that what others do not do there
- * is not accepted. */
+/* Adds the state for one process. Its condition also requires `here`, a mark that only this
+ * state's loops have. Otherwise a Fin condition would hold trivially in the states of other
+ * processes. */
 static void add_process(struct acceptances *a, struct ir_process *p,
                         const struct dve_process *declared) {
   struct arena *arena = a->l->arena;

@@ -1,10 +1,10 @@
-/* claim.c - the property process of a system as a claim.
+/* claim.c - converts the property process to a claim.
  *
- * It moves together with the system: in each step it takes a transition whose guard holds in
- * the state that the system is in. So it is a Büchi automaton over its guards, and is
- * simplified like those that are made of formulas. With variables of its own, which become
- * globals that nobody else knows, or with assertions it is taken as it is written. A state in
- * which an assertion of where it is fails has a step to nowhere, which is the error.
+ * The property process moves in step with the system, by a transition whose guard holds in the
+ * system's current state. So it is an automaton over its guards, and is normally simplified
+ * like the automaton of a formula. If it has variables or assertions, it is translated directly
+ * instead. Its variables become globals that no other process uses. A failing assertion is an
+ * edge that carries a fault and leads to a sink state.
  */
 #include "lang/dve/condition.h"
 
@@ -14,8 +14,8 @@
 
 #include "base/bits.h"
 
-/* One of an automaton that is taken as it is written. It waits for its clauses one by one, and
- * so has all states once for each. */
+/* A copy of the process for one part of the acceptance condition, in the direct translation. It
+ * is degeneralised: it awaits its clauses in turn, with one level of states for each. */
 struct copy {
   struct acceptance_part part;
   bool accepts;
@@ -26,9 +26,9 @@ struct property {
   struct dve_lower *l;
   const struct dve_process *declared;
   struct ir_process *process;
-  uint32_t first; /* atom */
+  uint32_t first; /* the claim's first atom in the model */
   struct dve_condition condition;
-  const char *why; /* it cannot be run, or NULL */
+  const char *why; /* why it cannot be checked, or NULL */
   struct {
     struct copy *at;
     uint32_t n, capacity;
@@ -46,7 +46,7 @@ struct property {
 
 /* ---- conditions ---- */
 
-/* The atom of a condition, among those of this claim. */
+/* Returns the condition's atom, counted from the claim's first, and adds it if it is new. */
 static uint32_t atom_of(struct property *p, struct ir_expr *condition) {
   const struct ir_atoms *atoms = &p->l->model->atoms;
   for (uint32_t i = p->first; i < atoms->n; i++)
@@ -56,7 +56,8 @@ static uint32_t atom_of(struct property *p, struct ir_expr *condition) {
   return ir_add_atom(p->l->model, text, condition->span, condition) - p->first;
 }
 
-/* What a letter must have for the condition; false: it is never true. */
+/* Sets *cube to the letters that satisfy the condition. Returns false if it is constantly
+ * false. */
 static bool cube_of(struct property *p, struct ir_expr *condition, struct claim_cube *cube) {
   *cube = (struct claim_cube){0, 0};
   if (condition == NULL || condition->kind == IR_CONST)
@@ -69,7 +70,7 @@ static bool cube_of(struct property *p, struct ir_expr *condition, struct claim_
   return true;
 }
 
-/* ---- as written ---- */
+/* ---- direct translation ---- */
 
 static void add_copy(struct property *p, struct acceptance_part part, bool accepts) {
   const uint32_t n = part.n == 0 ? 1 : part.n;
@@ -77,8 +78,8 @@ static void add_copy(struct property *p, struct acceptance_part part, bool accep
   p->n_levels += n;
 }
 
-/* As in remove_fin.h: the first accepts for a part without Fin, or for none; from it the others
- * are entered at any time. */
+/* As in remove_fin.c, runs start in the first copy and may enter the others at any time. The
+ * first accepts for a part without Fin, or accepts nothing. */
 static void make_copies(struct property *p) {
   const struct acceptance_parts parts = acceptance_parts(p->l->arena, &p->condition.accepted);
   if (parts.n == 0 || parts.at[0].fin != 0)
@@ -87,7 +88,7 @@ static void make_copies(struct property *p) {
     add_copy(p, parts.at[i], true);
 }
 
-/* A level of a copy is a row of all locations, and nowhere. */
+/* Each level has a state for every location, followed by a sink. */
 static uint32_t state_of(const struct property *p, uint32_t level, uint32_t location) {
   return level * (p->process->n_locations + 1) + location;
 }
@@ -100,7 +101,7 @@ static void push_edge(struct property *p, struct claim_edge edge, struct claim_c
   *ARENA_PUSH(p->l->arena, &p->edges) = edge;
 }
 
-/* An edge to nowhere, where an assertion fails. */
+/* Adds an edge to the sink for a failing assertion. */
 static void push_failure(struct property *p, uint32_t state, struct span assertion,
                          struct claim_cube fails) {
   *ARENA_PUSH(p->l->arena, &p->faults) =
@@ -113,8 +114,9 @@ static void push_failure(struct property *p, uint32_t state, struct span asserti
       fails);
 }
 
-/* *hold: the assertions of a location hold. False: one always fails. A run that comes to one
- * that fails does so in the first copy as well, where it is said. */
+/* Sets *hold to the letters that satisfy all assertions of a location, or returns false if one
+ * always fails. Only the first copy gets edges for failures, because any run that reaches one
+ * does so there too. */
 static bool assertions(struct property *p, bool is_first, uint32_t state, uint32_t location,
                        struct claim_cube *hold) {
   const struct dve_assertions *list = &p->declared->assertions;
@@ -137,7 +139,8 @@ static bool assertions(struct property *p, bool is_first, uint32_t state, uint32
   return true;
 }
 
-/* The step of an edge, in its copy and into those that are entered from there. */
+/* Adds the claim edges for e: one within its copy and, from the first copy, one into each of
+ * the others. Fin marks exclude some of them. */
 static void add_steps(struct property *p, const struct copy *own, uint32_t level,
                       const struct ir_edge *e, uint32_t change, struct claim_cube cube) {
   const uint64_t marks = p->condition.marks[e->from];
@@ -177,7 +180,7 @@ static void add_edges(struct property *p, const struct copy *own, uint32_t level
   }
 }
 
-/* The variables become globals. */
+/* Turns the process's variables into globals. */
 static void move_variables(struct property *p) {
   struct ir_model *m = p->l->model;
   struct ir_process *process = p->process;
@@ -197,7 +200,8 @@ static void move_variables(struct property *p) {
   m->global = all;
 }
 
-/* The last two faults of a claim with variables, of which this one can have neither. */
+/* The product expects a claim with variables to end with two faults for its limits
+ * (ts/product/claim_steps.c). Neither can occur here. */
 static void add_limits(struct property *p) {
   const struct ts_fault limit = {.message = "a step of the property has too many ways",
                                  .place = ir_place(p->process->span)};
@@ -232,7 +236,7 @@ static void take(struct property *p, struct claim *claim) {
   claim->fault = p->faults.at;
 }
 
-/* ---- simplified ---- */
+/* ---- simplified translation ---- */
 
 static void simplify(struct property *p, struct claim *claim) {
   struct buchi_edges edges = {0};

@@ -1,10 +1,12 @@
-/* condition.c - sections "accept" as conditions over marks of locations.
+/* condition.c - converts accept sections to acceptance conditions over marks on locations.
  *
- *   buchi     a state of the set again and again
- *   genbuchi  of each set
- *   rabin     of a pair (L; U): one of L again and again, at last none of U
- *   streett   of each pair (L; U): if one of L again and again, then one of U
- *   muller    those that come again and again are just those of one of the sets
+ * A run is accepted if the locations that it visits infinitely often
+ *
+ *   buchi     include one of the set
+ *   genbuchi  include one of each set
+ *   rabin     for some pair (L; U), include one of L and none of U
+ *   streett   for each pair (L; U), include one of U if they include one of L
+ *   muller    are exactly one of the sets
  */
 #include "lang/dve/condition.h"
 
@@ -16,7 +18,7 @@ struct conditions {
   const char *why;
 };
 
-/* A new mark, as a bit. */
+/* Returns the bit of a new mark. If there is none left, sets `why` and returns 0. */
 static uint64_t new_mark(struct conditions *s) {
   if (s->c->n_marks == 64)
     s->why = "more than 64 sets of states";
@@ -35,7 +37,7 @@ static uint32_t set_end(const struct conditions *s, uint32_t k) {
   return s->a->kind == DVE_ACCEPTS_BUCHI ? s->a->states.n : s->a->sets.at[k];
 }
 
-/* The mark of the states of a set. */
+/* Puts a new mark on the locations of set k, and returns it. */
 static uint64_t mark_set(struct conditions *s, uint32_t k) {
   const uint64_t mark = new_mark(s);
   for (uint32_t i = set_begin(s, k); i < set_end(s, k); i++)
@@ -75,7 +77,8 @@ static void all_pairs(struct conditions *s) {
   }
 }
 
-/* Each state of a set has a mark of its own, and what is outside of the set has one. */
+/* For each set, every member has its own mark, which must recur. All other locations share one,
+ * which must not. */
 static void just_a_set(struct conditions *s) {
   const uint32_t n = s->process->n_locations;
   uint64_t *own = ARENA_ARRAY(s->l->arena, n, uint64_t);
@@ -99,7 +102,8 @@ static void just_a_set(struct conditions *s) {
   }
 }
 
-/* Descriptions of the language say that there are pairs, and not which set is which. */
+/* Descriptions of DVE do not say which set of a pair is which, so the warning states how it is
+ * read. */
 static void warn_of_pairs(struct conditions *s) {
   const bool is_rabin = s->a->kind == DVE_ACCEPTS_RABIN;
   diag_warning(s->l->diag, s->a->span,

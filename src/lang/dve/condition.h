@@ -1,4 +1,5 @@
-/* condition.h - what a process accepts, as a condition over marks of its locations. */
+/* condition.h - converts a process's accept section to an acceptance condition over marks on
+ * its locations. */
 #ifndef CAIRN_LANG_DVE_CONDITION_H
 #define CAIRN_LANG_DVE_CONDITION_H
 
@@ -6,12 +7,13 @@
 #include "lang/ltl/acceptance.h"
 
 struct dve_condition {
-  uint32_t n_marks; /* of all that share these marks; at most 64 */
-  uint64_t *marks;  /* of a location */
+  uint32_t n_marks; /* in use, by this and earlier processes; at most 64 */
+  uint64_t *marks;  /* [location]: its marks */
   struct acceptance accepted;
 };
 
-/* Marks of the process are numbered from c->n_marks on. Why it cannot be made, or NULL. */
+/* Fills in *c, numbering new marks from c->n_marks. Returns NULL, or the reason why the
+ * condition is too large. */
 const char *dve_condition_of(struct dve_lower *, const struct ir_process *,
                              const struct dve_process *, struct dve_condition *c);
 

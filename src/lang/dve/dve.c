@@ -1,9 +1,8 @@
-/* dve.c - the DVE language: the models of DiVinE 2 and of the BEEM set.
+/* dve.c - the front end for DVE, the language of DiVinE 2 and of the BEEM benchmarks.
  *
- * What is taken and where tools differ is said in docs/reference/dve.md. The front end is
- * three steps: text to tokens to a tree (lexer.c, parse_*.c), and from there to
- * the checked model (lower*.c). A step with errors is the last one, so that no
- * message is about something that is only half known.
+ * docs/reference/dve.md describes the language and where tools differ. The text is parsed into
+ * a syntax tree (lexer.c, parse_*.c), which is checked and lowered to the IR (lower*.c).
+ * Lowering is skipped after syntax errors, so that no message stems from an incomplete tree.
  */
 #include "lang/dve/lower.h"
 #include "lang/dve/parser.h"
@@ -26,14 +25,14 @@ static struct ir_model *parse(struct arena *arena, struct diag *diag,
   return model;
 }
 
-/* system async; or system sync; ends every model. */
+/* Every model has a process and ends with "system async;" or "system sync;". */
 static bool recognises(const struct source *source) {
   return language_find_word(source, "process", 0) > 0 &&
          language_find_word(source, "system", 0) > 0 &&
          language_find_word(source, "proctype", 0) == 0;
 }
 
-/* The text is a DVE expression in which local names are qualified. */
+/* Parses and lowers a DVE expression over a finished model. Local names must be qualified. */
 static struct ir_expr *read_expr(struct ir_model *model, struct diag *diag,
                                  const struct source *source) {
   uint32_t errors = diag_errors(diag);

@@ -1,17 +1,16 @@
-/* handshake.c - two partners that assign the same variable.
+/* handshake.c - warns if both partners of a rendezvous assign the same variable.
  *
- * DiVinE calls it a mistake of the model: the result hangs on which partner's
- * effects come last. Here it is defined (the sender's do), so there is only
- * a warning. Not looked for: elements of an array whose index is computed, and
- * whether the two transitions ever shake hands.
+ * DiVinE treats this as an error, because the result depends on whose effects run last. Here
+ * the sender's do, so it is only a warning. Array elements with a computed index are not
+ * examined, nor whether the two transitions can ever be enabled together.
  */
 #include "lang/dve/lower.h"
 
 #include <stdlib.h>
 
-/* One assignment on an edge that takes part in a handshake. */
+/* An assignment to a global variable on a rendezvous edge. */
 struct record {
-  uint32_t channel, variable, element; /* variable: where it is declared */
+  uint32_t channel, variable, element; /* variable: the offset of its declaration */
   uint32_t process;
   enum ir_sync side;
   const struct ir_variable *what;
@@ -69,8 +68,8 @@ static void collect_edge(struct dve_lower *l, uint32_t process, const struct ir_
       collect_target(l, edge->value[i], process, edge, records);
 }
 
-/* A sender and a receiver of different processes among the records of one place,
- * sorted by side and process. */
+/* Finds a sender and a receiver in different processes. The n records have the same channel and
+ * target, and are sorted by side and process. */
 static bool find_pair(const struct record *r, uint32_t n, const struct record **sender,
                       const struct record **receiver) {
   uint32_t senders = 0;

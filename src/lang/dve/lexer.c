@@ -1,8 +1,8 @@
-/* lexer.c - text into tokens.
+/* lexer.c - splits DVE text into tokens.
  *
- * White space, comments (both kinds) and a backslash before a line end separate
- * tokens. The text is a byte range that may hold anything: what is no token is
- * reported once per run of bytes, so that a binary file makes few messages.
+ * White space, both kinds of comment, and a backslash at the end of a line separate tokens. The
+ * text may contain any bytes. A run of invalid ones is reported once, so that a binary file
+ * causes few messages.
  */
 #include "lang/dve/token.h"
 
@@ -26,7 +26,7 @@ static const struct spelling keywords[] = {
     {"true", DVE_TRUE},
 };
 
-/* Longer signs before their prefixes. */
+/* Longer spellings precede their prefixes. */
 static const struct spelling signs[] = {
     {"->", DVE_ARROW},      {"=>", DVE_WIDE_ARROW}, {"==", DVE_EQ},
     {"!=", DVE_NE},         {"<=", DVE_LE},         {">=", DVE_GE},
@@ -69,7 +69,7 @@ static struct span span_from(const struct dve_lexer *x, uint32_t begin) {
   return (struct span){x->source, begin, x->at};
 }
 
-/* Moves past a comment that starts here. An open one runs to the end. */
+/* Skips the comment that starts here. An unclosed one is reported and runs to the end. */
 static void skip_comment(struct dve_lexer *x) {
   uint32_t begin = x->at;
   uint32_t length = x->source->length;
@@ -91,7 +91,7 @@ static void skip_comment(struct dve_lexer *x) {
   x->open_comment = true;
 }
 
-/* A backslash and the line end after it; 0 if it is not that. */
+/* The length of the backslash and line end that start here, or 0 if there are none. */
 static uint32_t continuation_length(const struct dve_lexer *x) {
   if (peek(x, 0) != '\\')
     return 0;
@@ -173,6 +173,7 @@ static const struct spelling *find_sign(const struct dve_lexer *x) {
   return NULL;
 }
 
+/* Reports a run of bytes that start no token. */
 static struct dve_token lex_stray(struct dve_lexer *x) {
   uint32_t begin = x->at;
   while (x->at < x->source->length) {
@@ -181,7 +182,7 @@ static struct dve_token lex_stray(struct dve_lexer *x) {
       break;
     x->at++;
   }
-  /* '$' and '#' do not start a name, but may stop the loop at once. */
+  /* '$' and '#' cannot start a name but can continue one, so the loop may not have advanced. */
   if (x->at == begin)
     x->at++;
   unsigned byte = (unsigned char)x->source->text[begin];

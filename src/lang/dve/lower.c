@@ -1,4 +1,4 @@
-/* lower.c - from the syntax tree to the checked model: the order of the passes. */
+/* lower.c - runs the passes that lower a DVE syntax tree to the IR. */
 #include "lang/dve/lower.h"
 
 static struct ir_process *find_property(struct dve_lower *l, const struct dve_file *file) {
@@ -33,15 +33,16 @@ static void lower_processes(struct dve_lower *l, const struct dve_file *file) {
     report_property(l, file);
 }
 
-/* NULL: it can be run. */
+/* Adds the claim of a property process. Returns NULL, or its entry for the list of unchecked
+ * properties. */
 static const char *claim_of(struct dve_lower *l, struct ir_process *p,
                             const struct dve_process *d) {
   const char *why = dve_lower_claim(l, p, d);
   return why == NULL ? NULL : arena_printf(l->arena, "property %s (%s)", p->name, why);
 }
 
-/* The property becomes a claim; which parts of the model say something that nobody checks yet.
- */
+/* Adds the claims for the property process and, if requested, for the other processes' accept
+ * sections. Those that cannot be checked are listed in model->unchecked. */
 static void lower_claims(struct dve_lower *l, const struct dve_file *file, bool acceptance) {
   struct ir_model *model = l->model;
   model->unchecked = ARENA_ARRAY(l->arena, model->n_processes + 1u, const char *);
@@ -58,7 +59,7 @@ static void lower_claims(struct dve_lower *l, const struct dve_file *file, bool 
         arena_printf(l->arena, "what processes accept (%s)", why);
 }
 
-/* All processes move at once in a synchronous system, each on its own. */
+/* In a synchronous system all processes move at once, and channel operations are ignored. */
 static void warn_of_syncs(struct dve_lower *l, const struct dve_file *file) {
   bool warned = false;
   for (uint32_t i = 0; i < file->processes.n; i++) {

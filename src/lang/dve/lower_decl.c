@@ -1,12 +1,12 @@
-/* lower_decl.c - variables, constants and channels.
+/* lower_decl.c - lowers declarations of variables, constants and channels.
  *
- * Constant scalars are folded wherever they are used and stay in the model only
- * for their names. A constant array stays readable with any index, and is no
- * part of the state.
+ * Constant scalars are folded wherever they are used, and stay in the model only so that their
+ * names can be looked up. A constant array can be read with a variable index, but is not part
+ * of the state.
  */
 #include "lang/dve/lower.h"
 
-/* Elements of an array, and messages of a channel, at most. */
+/* The maximum length of an array and capacity of a channel. */
 #define MAX_LENGTH 65536
 
 static const struct ir_type byte_type = {.name = "byte", .bits = 8, .is_signed = false};
@@ -53,7 +53,8 @@ static int32_t cut(const struct ir_type *type, int32_t value) {
   return type == &byte_type ? (uint8_t)value : (int16_t)value;
 }
 
-/* A size or capacity; `least` if it is wrong, so that work can go on. */
+/* Evaluates a size or capacity. After an error it returns `least`, so that lowering can
+ * continue. */
 static uint32_t lower_length(struct dve_lower *l, const struct dve_expr *e, const char *what,
                              int32_t least) {
   int32_t value;
@@ -80,7 +81,7 @@ static bool lower_initial_value(struct dve_lower *l, const struct dve_expr *e,
   return true;
 }
 
-/* The shape of the initial value fits the variable. */
+/* Checks that an array is initialised by a list, and a scalar by a single value. */
 static bool check_initial(struct dve_lower *l, const struct dve_variable *d,
                           const struct ir_variable *v) {
   if (v->is_array == d->has_list)
@@ -190,7 +191,7 @@ void dve_lower_channels(struct dve_lower *l, const struct dve_channels *list) {
 
 void dve_widen_channel(struct dve_lower *l, struct ir_channel *c, uint32_t n) {
   const struct ir_type **field = ARENA_ARRAY(l->arena, n, const struct ir_type *);
-  /* What waits in a buffer needs a type: the widest. */
+  /* Buffered values are stored in the state and need a type, so they get the widest. */
   for (uint32_t i = 0; i < n; i++)
     field[i] = c->capacity > 0 ? &int_type : NULL;
   c->typed = c->capacity > 0;

@@ -1,4 +1,4 @@
-/* lower_expr.c - expressions: names resolved, constants folded, chains balanced. */
+/* lower_expr.c - lowers expressions: resolves names, folds constants and balances chains. */
 #include "lang/dve/lower.h"
 
 static struct ir_expr *new_expr(struct dve_lower *l, enum ir_expr_kind kind, struct span span) {
@@ -8,15 +8,16 @@ static struct ir_expr *new_expr(struct dve_lower *l, enum ir_expr_kind kind, str
   return e;
 }
 
-/* What is inside of larger expressions cannot fail, and nobody asks for its place: one node
- * serves wherever the same constant or scalar is written. (Half of a large model is such.) */
+/* The cache entry for a leaf. A constant or scalar inside a larger expression cannot fail, so
+ * its source position is never needed and all its occurrences can share one node. Such leaves
+ * are half of a large model. */
 static struct ir_expr **shared_leaf(struct dve_lower *l, const struct ir_variable *v,
                                     int32_t value) {
   const uint32_t hash = ((uint32_t)value * 31 + (uint32_t)((uintptr_t)v >> 4)) * 0x9E3779B1u;
   return &l->leaf[hash >> (32 - DVE_LEAVES_BITS)];
 }
 
-/* The scalar v, or where that is NULL a constant. */
+/* The node for scalar v, or for the constant `value` if v is NULL. */
 static struct ir_expr *leaf(struct dve_lower *l, struct ir_variable *v, int32_t value,
                             struct span span) {
   const enum ir_expr_kind kind = v == NULL ? IR_CONST : IR_VARIABLE;
@@ -38,7 +39,7 @@ static struct ir_expr *constant(struct dve_lower *l, int32_t value, struct span 
   return leaf(l, NULL, value, span);
 }
 
-/* A part of a larger expression. */
+/* Lowers an operand or index, whose leaves may be shared. */
 static struct ir_expr *lower_inside(struct dve_lower *l, const struct dve_expr *e) {
   const bool before = l->is_inside;
   l->is_inside = true;
@@ -58,7 +59,6 @@ void dve_suggest(struct dve_lower *l, unsigned kinds, const struct ir_process *s
 
 /* ---- variables ---- */
 
-/* Element `index` where it is known to exist. */
 static bool is_inside(const struct ir_variable *v, int32_t index) {
   return index >= 0 && (uint32_t)index < v->length;
 }
@@ -85,8 +85,8 @@ static struct ir_expr *lower_element(struct dve_lower *l, const struct dve_expr 
   return element;
 }
 
-/* The bare name of an array is its first element, as in DiVinE; models of the BEEM
- * set mean it. Said once. */
+/* An array's name without an index means element 0, as in DiVinE. Some BEEM models rely on
+ * this. The warning is given only once. */
 static void warn_of_bare_array(struct dve_lower *l, const struct dve_expr *e,
                                const struct ir_variable *v) {
   if (!l->bare_array)
@@ -95,7 +95,7 @@ static void warn_of_bare_array(struct dve_lower *l, const struct dve_expr *e,
   l->bare_array = true;
 }
 
-/* Variable v as it is written in e, with or without an index. */
+/* Lowers the reference e to variable v, with or without an index. */
 static struct ir_expr *lower_variable(struct dve_lower *l, const struct dve_expr *e,
                                       struct ir_variable *v) {
   if (v->is_array && e->a == NULL)
@@ -131,7 +131,7 @@ static void report_unknown(struct dve_lower *l, const struct dve_expr *e) {
     dve_suggest(l, DVE_SYMBOL_VARIABLE, l->scope, name);
 }
 
-/* x: of the own process, else of the model */
+/* An unqualified name: a local variable, or else a global one. */
 static struct ir_expr *lower_name(struct dve_lower *l, const struct dve_expr *e) {
   const struct span name = dve_span_in(e, e->name);
   const struct dve_symbol *s = NULL;
@@ -152,7 +152,7 @@ static struct ir_expr *lower_name(struct dve_lower *l, const struct dve_expr *e)
   return NULL;
 }
 
-/* ---- what belongs to other processes ---- */
+/* ---- references to other processes ---- */
 
 static struct ir_process *find_process(struct dve_lower *l, struct span name) {
   const struct dve_symbol *s = dve_names_find(l->names, NULL, false, name);
@@ -179,7 +179,8 @@ static struct ir_expr *lower_location(struct dve_lower *l, const struct dve_expr
     (void)DVE_LOWER_ERROR(l, e->span, "an initial value cannot depend on states");
     return NULL;
   }
-  /* The property is no part of the system's states, and only its own text asks where it is. */
+  /* The property process has no location slot in the state. Only its own expressions can test
+   * its location, and there the answer is a constant. */
   const bool is_known = s->process->is_property;
   struct ir_expr *at = new_expr(l, is_known ? IR_CONST : IR_AT, e->span);
   if (is_known) {
@@ -221,6 +222,8 @@ static struct ir_expr *lower_foreign(struct dve_lower *l, const struct dve_expr 
 
 /* ---- operators ---- */
 
+/* True if the left operand is a constant that short-circuits `op`. *value is then the
+ * result. */
 static bool decides(enum ir_expr_kind op, const struct ir_expr *a, int32_t *value) {
   if (a->kind != IR_CONST)
     return false;
@@ -262,8 +265,8 @@ static struct ir_expr *lower_unary(struct dve_lower *l, const struct dve_expr *e
   return result;
 }
 
-/* Items begin to end-1 of a chain as a balanced tree. The order of evaluation,
- * and where it stops, are those of the chain. */
+/* Lowers items begin to end - 1 of a chain to a balanced tree. This preserves the order of
+ * evaluation and short-circuiting. */
 static struct ir_expr *lower_chain(struct dve_lower *l, const struct dve_expr *e,
                                    uint32_t begin, uint32_t end) {
   struct dve_expr *const *item = e->items.at;
@@ -300,7 +303,8 @@ struct ir_expr *dve_lower_expr(struct dve_lower *l, const struct dve_expr *e) {
 
 /* ---- targets and constants ---- */
 
-/* The declared variable after a target, before folding could hide it. */
+/* The symbol that a target names. It is looked up before lowering, which would fold a constant
+ * away. */
 static const struct dve_symbol *target_symbol(struct dve_lower *l, const struct dve_expr *e) {
   const struct dve_symbol *s = NULL;
   if (e->form != DVE_FORM_NAME)

@@ -1,4 +1,4 @@
-/* lower_process.c - processes: locations, edges, assertions. */
+/* lower_process.c - lowers processes: their locations, edges and assertions. */
 #include "lang/dve/lower.h"
 
 static const char *copy_name(struct dve_lower *l, struct span name) {
@@ -40,7 +40,7 @@ struct ir_process *dve_lower_process_names(struct dve_lower *l, const struct dve
   return p;
 }
 
-/* ---- states by name ---- */
+/* ---- locations ---- */
 
 static bool find_location(struct dve_lower *l, struct span name, uint32_t *location) {
   const struct dve_symbol *s = dve_names_find(l->names, l->scope, true, name);
@@ -91,7 +91,7 @@ static void lower_initial_location(struct dve_lower *l, const struct dve_process
 
 /* ---- edges ---- */
 
-/* guard a, b; is guard a and b; */
+/* "guard a, b" means "guard a and b". */
 static struct ir_expr *lower_guard(struct dve_lower *l, const struct dve_exprs *guard) {
   struct dve_expr all = {.form = DVE_FORM_CHAIN, .op = IR_AND, .items = *guard};
   l->failed = false;
@@ -144,7 +144,8 @@ static void lower_edges(struct dve_lower *l, const struct dve_transitions *list,
 
 /* ---- assertions ---- */
 
-/* s: condition; becomes: the process at s implies the condition. */
+/* "assert s: c" becomes the state property "P.s imply c". Assertions of the property process
+ * are saved for claim.c instead. */
 static void lower_assertion(struct dve_lower *l, const struct dve_assertion *a,
                             struct ir_process *p, uint32_t number) {
   struct ir_expr *at = ARENA_NEW(l->arena, struct ir_expr);

@@ -1,9 +1,9 @@
-/* lower_sync.c - channel operations.
+/* lower_sync.c - lowers channel operations.
  *
- * An untyped channel carries as many values as its operations have, and passes
- * them as they are. A receive may drop them all; a send must give them all,
- * since a partner would otherwise have nothing to assign. Typed channels want
- * the exact number on both sides.
+ * An untyped channel carries as many values as its operations have, and a rendezvous on it does
+ * not truncate them. A receive may discard all values, but a send must supply them all, or its
+ * partner would have nothing to assign. A typed channel requires the exact number on both
+ * sides.
  */
 #include "lang/dve/lower.h"
 

@@ -1,4 +1,5 @@
-/* names.c - the table of names: open addressing over symbols in order of entry. */
+/* names.c - the symbol table: an array in order of declaration, indexed by an open-addressing
+ * hash table. */
 #include "lang/dve/names.h"
 
 #include "base/diag.h"
@@ -6,7 +7,7 @@
 #include <string.h>
 #include <xxhash.h>
 
-/* Longer names are typed by programs, which do not need hints. */
+/* Longer names get no spelling hint; they are presumably generated. */
 #define HINT_LENGTH 48u
 
 struct symbols {
@@ -41,7 +42,7 @@ static bool is_named(const struct dve_symbol *s, const struct ir_process *scope,
          strncmp(s->name, text, length) == 0 && s->name[length] == '\0';
 }
 
-/* The slot where the name is, or the free one where it would go. */
+/* The slot that holds the name, or the free slot where it belongs. */
 static uint32_t *probe(const struct dve_names *names, const struct ir_process *scope,
                        bool location, const char *text, size_t length) {
   uint32_t i = hash_name(scope, location, text, length) & names->mask;

@@ -1,8 +1,8 @@
-/* names.h - who is meant by a name.
+/* names.h - the symbol table of the DVE front end.
  *
- * A table from (scope, name) to what was declared. Scopes are the model and
- * each process. States have a name space of their own, since they occur only
- * where no variable can: `P.s` alone could mean both, and there states win.
+ * It maps a scope and a name to a declaration. The scopes are the model and each process.
+ * Locations (DVE's "states") have their own name space, because they occur only where no
+ * variable can. The exception is `P.s`, where a location takes precedence.
  */
 #ifndef CAIRN_LANG_DVE_NAMES_H
 #define CAIRN_LANG_DVE_NAMES_H
@@ -32,24 +32,25 @@ struct dve_names;
 
 struct dve_names *dve_names_open(struct arena *);
 
-/* Enters a symbol (copied). If the name is taken in that scope nothing changes
- * and the older symbol is returned, else NULL. */
+/* Adds a copy of the symbol and returns NULL. If the scope already has that name, returns the
+ * existing symbol and changes nothing. */
 const struct dve_symbol *dve_names_add(struct dve_names *, const struct dve_symbol *);
 
-/* The symbol of that name in just that scope: a location, or anything else. NULL: none. */
+/* Looks up a name in exactly this scope, among locations if `location` is set and otherwise
+ * among the other symbols. Returns NULL if it is not there. */
 const struct dve_symbol *dve_names_find(const struct dve_names *,
                                         const struct ir_process *scope, bool location,
                                         struct span name);
 
-/* The known name of one of the `kinds`, in the scope or in the model, that looks
- * most like the wrong one. NULL: none does. */
+/* Returns the name most similar to `wrong` among symbols of the given `kinds` in the scope or
+ * the model, or NULL if none is close. */
 const char *dve_names_closest(const struct dve_names *, const struct ir_process *scope,
                               unsigned kinds, struct span wrong);
 
-/* Any process that has a variable or location of this name. NULL: none. */
+/* Returns a variable or location of this name in any process, or NULL. */
 const struct dve_symbol *dve_names_elsewhere(const struct dve_names *, struct span name);
 
-/* The names of a finished model. */
+/* Rebuilds the symbol table from a finished model. */
 struct dve_names *dve_names_of_model(struct ir_model *);
 
 #endif

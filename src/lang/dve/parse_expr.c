@@ -1,13 +1,12 @@
-/* parse_expr.c - expressions, by precedence climbing.
+/* parse_expr.c - parses DVE expressions by precedence climbing.
  *
- * DiVinE's table of operators differs from C's in three places: `and` and `or`
- * share one level, so do `|`, `&` and `^`, and `not` binds as tightly as minus.
- * All binary operators group to the left.
+ * DiVinE's precedences differ from C's: `and` and `or` share one level, and so do `|`, `&` and
+ * `^`. `not` binds as tightly as unary minus. All binary operators are left-associative.
  */
 #include "lang/dve/parser.h"
 
 struct binary {
-  uint8_t level; /* 0: no binary operator; larger binds tighter */
+  uint8_t level; /* precedence, higher binds tighter; 0: not a binary operator */
   uint8_t op;    /* enum ir_expr_kind */
 };
 
@@ -31,12 +30,13 @@ static struct dve_expr *new_expr(struct dve_parser *p, enum dve_form form, uint3
   return e;
 }
 
-/* No tree gets higher than one above DVE_MAX_DEPTH. */
+/* The height of a node over a and b. check_height() keeps it within DVE_MAX_DEPTH + 1, so it
+ * fits. */
 static uint16_t height_over(const struct dve_expr *a, const struct dve_expr *b) {
   return (uint16_t)(1 + (b != NULL && b->height > a->height ? b->height : a->height));
 }
 
-/* Keeps trees shallow enough for everything that walks them. */
+/* Returns e, or NULL after an error if it is too high for the recursive passes. */
 static struct dve_expr *check_height(struct dve_parser *p, struct dve_expr *e) {
   if (e->height <= DVE_MAX_DEPTH)
     return e;
@@ -73,7 +73,7 @@ static bool parse_index(struct dve_parser *p, struct dve_expr *e, uint32_t begin
   return check_height(p, e) != NULL;
 }
 
-/* place = name index | name "." name index | name "->" name index */
+/* reference = name index | name "." name index | name "->" name index */
 struct dve_expr *dve_parse_place(struct dve_parser *p) {
   uint32_t begin = p->token.begin;
   struct span first;
@@ -119,7 +119,7 @@ static struct dve_expr *parse_parentheses(struct dve_parser *p) {
   return e;
 }
 
-/* primary = number | "true" | "false" | place | "(" expr ")" */
+/* primary = number | "true" | "false" | reference | "(" expr ")" */
 static struct dve_expr *parse_primary(struct dve_parser *p) {
   switch (p->token.kind) {
   case DVE_NUMBER:
@@ -170,7 +170,7 @@ static struct dve_expr *parse_unary(struct dve_parser *p) {
   return check_height(p, e);
 }
 
-/* `left op right` for and, or: one node for a run of the same operator. */
+/* Builds `left op right` for `and` and `or`. A run of the same operator becomes one node. */
 static struct dve_expr *join_chain(struct dve_parser *p, enum ir_expr_kind op,
                                    struct dve_expr *left, struct dve_expr *right) {
   struct dve_expr *e = left;
@@ -183,7 +183,7 @@ static struct dve_expr *join_chain(struct dve_parser *p, enum ir_expr_kind op,
   *ARENA_PUSH(p->arena, &e->items) = right;
   if (right->height > e->highest)
     e->highest = right->height;
-  /* Lowered to a balanced tree: as high as the items and the logarithm. */
+  /* A chain is lowered to a balanced tree, which adds the logarithm of its length. */
   e->height = e->highest;
   for (uint32_t n = e->items.n - 1; n > 0; n >>= 1)
     e->height++;
@@ -203,7 +203,7 @@ static struct dve_expr *join(struct dve_parser *p, enum ir_expr_kind op, struct 
   return check_height(p, e);
 }
 
-/* level = next_level {op next_level}, for the operators of this level and up */
+/* Parses an expression whose operators have precedence `level` or higher. */
 static struct dve_expr *parse_level(struct dve_parser *p, uint8_t level) {
   struct dve_expr *left = parse_unary(p);
   while (left != NULL) {

@@ -1,4 +1,5 @@
-/* parse_file.c - the whole text of a model, and a condition given beside it. */
+/* parse_file.c - the parser's entry points: a whole model, or a separate expression such as an
+ * invariant. */
 #include "lang/dve/parser.h"
 
 static bool at_top(const struct dve_parser *p) {
@@ -6,7 +7,7 @@ static bool at_top(const struct dve_parser *p) {
          dve_at(p, DVE_SYSTEM) || dve_at(p, DVE_END);
 }
 
-/* Reports what is between declarations once, and skips it. */
+/* Reports unexpected text at the top level once, and skips to the next declaration. */
 static void skip_stray(struct dve_parser *p) {
   bool is_section = dve_at_section(p) || dve_at(p, DVE_GUARD) || dve_at(p, DVE_EFFECT);
   const bool is_name = dve_at(p, DVE_ID);

@@ -1,8 +1,7 @@
-/* parse_process.c - a process and its sections.
+/* parse_process.c - parses a process and its sections.
  *
- * DiVinE fixes an order of the sections; here they may come in any order, since
- * names are resolved only after the whole text is read. Only the local
- * declarations of channels, which DiVinE 3 has, are refused.
+ * DiVinE fixes the order of the sections. Here any order works, because names are resolved only
+ * after the whole text is parsed. DiVinE 3's local channels are rejected.
  */
 #include "lang/dve/parser.h"
 
@@ -17,7 +16,7 @@ static bool parse_names(struct dve_parser *p, struct dve_names_list *list) {
   return true;
 }
 
-/* Every kind of section that lists states: names ";" */
+/* A section that lists states: keyword names ";" */
 static bool parse_state_list(struct dve_parser *p, struct dve_names_list *list) {
   dve_advance(p);
   return parse_names(p, list) && dve_expect(p, DVE_SEMICOLON, "after the states");
@@ -165,7 +164,7 @@ static bool parse_header(struct dve_parser *p, struct dve_process *process) {
   return dve_expect(p, DVE_OPEN_BLOCK, "after the name of the process");
 }
 
-/* Skips to after the '{' where the process begins after all. */
+/* After an error in the header, skips to the body of the process. */
 static void recover_header(struct dve_parser *p) {
   p->panic = false;
   while (!dve_at(p, DVE_OPEN_BLOCK) && !dve_at(p, DVE_SEMICOLON) && !dve_at(p, DVE_STATE) &&

@@ -1,8 +1,8 @@
-/* parse_trans.c - the transitions of a process.
+/* parse_trans.c - parses the transitions of a process.
  *
- * DiVinE 2 separates transitions by commas, ends them with `;` and lets all but
- * the first leave out where they start; DiVinE 3 makes commas and `;` optional.
- * Both are taken: what follows a transition decides.
+ * DiVinE 2 separates transitions by commas, ends the list with `;`, and lets all but the first
+ * omit the source state. DiVinE 3 makes the commas and the `;` optional. Both forms are
+ * accepted.
  */
 #include "lang/dve/parser.h"
 
@@ -62,7 +62,7 @@ static bool is_operator(const struct dve_parser *p) {
   return p->token.kind >= DVE_PLUS && p->token.kind <= DVE_CARET;
 }
 
-/* What is there in place of the '=' of an assignment. */
+/* Reports the token that stands where an assignment needs '=', with a hint. Returns false. */
 static bool no_assignment(struct dve_parser *p) {
   bool is_colon = dve_at(p, DVE_COLON);
   bool is_equal = dve_at(p, DVE_EQ);
@@ -77,7 +77,7 @@ static bool no_assignment(struct dve_parser *p) {
   return false;
 }
 
-/* assignment = place "=" expr */
+/* assignment = reference "=" expr */
 static bool parse_assignment(struct dve_parser *p, struct dve_assignments *list) {
   uint32_t begin = p->token.begin;
   struct dve_assignment a = {0};
@@ -134,8 +134,11 @@ static bool parse_part(struct dve_parser *p, struct dve_transition *t) {
   return fine;
 }
 
-/* body = "{" [guard] [sync] [effect] "}", the parts in any order. A name or an arrow
- * where a part should be is taken for the next transition: a '}' is missing. */
+/* body = "{" [guard] [sync] [effect] "}", with the parts in any order
+ *
+ * A name, arrow or comma in place of a part is taken as the next transition, after a missing
+ * '}'.
+ */
 static bool parse_body(struct dve_parser *p, struct dve_transition *t) {
   if (!dve_expect(p, DVE_OPEN_BLOCK, "after the states of the transition"))
     return false;
@@ -151,7 +154,7 @@ static bool parse_body(struct dve_parser *p, struct dve_transition *t) {
   return dve_expect(p, DVE_CLOSE_BLOCK, "after the transition");
 }
 
-/* transition = [name] "->" name body; without a name it starts like the last one */
+/* transition = [name] "->" name body; the source defaults to that of the previous transition */
 static bool parse_transition(struct dve_parser *p, struct dve_transitions *list) {
   uint32_t begin = p->token.begin;
   struct dve_transition t = {0};
@@ -172,7 +175,7 @@ static bool parse_transition(struct dve_parser *p, struct dve_transitions *list)
   return true;
 }
 
-/* Skips to after the broken transition. */
+/* Skips the rest of a transition that has a syntax error. */
 static void recover_transition(struct dve_parser *p) {
   p->panic = false;
   p->depth = 0;

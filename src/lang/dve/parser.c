@@ -1,8 +1,8 @@
-/* parser.c - tokens taken and missed: the ground under the parser's parts.
+/* parser.c - token handling, syntax errors and error recovery for the DVE parser.
  *
- * How errors are passed on is said in parser.h. Recovery is by the panic method
- * of the compiler books: statements end at `;`, blocks at `}`, and a keyword
- * that can only start a section is where a forgotten end is noticed.
+ * parser.h explains how errors propagate. Recovery uses panic mode: it resumes at the `;` that
+ * ends a statement or the `}` that ends a block. A keyword that can only start a section also
+ * stops it, in case these are missing.
  */
 #include "lang/dve/parser.h"
 
@@ -43,7 +43,7 @@ struct span dve_token_span(const struct dve_parser *p) {
   return (struct span){p->lexer.source, p->token.begin, p->token.end};
 }
 
-/* The byte after the last token. */
+/* An empty span just after the last consumed token. */
 static struct span last_end_of(const struct dve_parser *p) {
   return (struct span){p->lexer.source, p->last_end, p->last_end};
 }
@@ -52,7 +52,7 @@ struct span dve_span_from(const struct dve_parser *p, uint32_t begin) {
   return (struct span){p->lexer.source, begin, p->last_end > begin ? p->last_end : begin};
 }
 
-/* Reports that `wanted` is missing at `place`, where the next token is not it. */
+/* Reports that `wanted` was expected at `position`, and returns false. */
 static bool report_missing(struct dve_parser *p, struct span place, const char *wanted) {
   if (dve_at(p, DVE_BAD) || (dve_at(p, DVE_END) && (p->lexer.open_comment || p->ended))) {
     p->panic = true;
@@ -73,7 +73,8 @@ bool dve_unexpected(struct dve_parser *p, const char *wanted) {
   return report_missing(p, dve_token_span(p), wanted);
 }
 
-/* Where something forgotten belongs: here, or at the end of the line before. */
+/* Where to report a missing token: at the lookahead, or after the previous token if a line
+ * break lies between. */
 static struct span missing_place(const struct dve_parser *p) {
   struct span here = dve_token_span(p);
   for (uint32_t i = p->last_end; i < here.begin; i++)

@@ -1,8 +1,8 @@
-/* syntax.h - a DVE model as it is written.
+/* syntax.h - the syntax tree of a DVE model.
  *
- * Dumb data, made by the parser and read by the lowering pass: nothing is
- * resolved, names are places in the text. One node type with unused fields is
- * kept on purpose. Everything lives in the model's arena.
+ * The parser builds it and the lowering pass reads it. Nothing is resolved: names are spans of
+ * the source text. For simplicity all expressions share one node type. The tree lives in the
+ * model's arena.
  */
 #ifndef CAIRN_LANG_DVE_SYNTAX_H
 #define CAIRN_LANG_DVE_SYNTAX_H
@@ -12,20 +12,23 @@
 
 #include <stdint.h>
 
-/* How deep parentheses, operators and unary signs may nest. It bounds the
- * recursion of every pass after the parser, a C compiler's included. */
+/* The maximum nesting of parentheses and operators. It bounds the recursion of every later
+ * pass, including the C compiler's. */
 #define DVE_MAX_DEPTH 1000u
 
-/*  form      parts                   written
- *  NUMBER    value                   7, true, false
- *  NAME      name, a or NULL         x  x[a]
- *  DOT       process, name, a        P.s  P.x  P.x[a]
- *  FOREIGN   process, name, a        P->x  P->x[a]
- *  UNARY     op, a                   -a  ~a  not a
- *  BINARY    op, a, b                a + b
- *  CHAIN     op, items (2 or more)   a and b and c: IR_AND or IR_OR
+/* The forms of expressions.
  *
- * A chain is one node, so that long conditions do not make deep trees. */
+ *   form      members                 syntax
+ *   NUMBER    value                   7, true, false
+ *   NAME      name, a or NULL         x  x[a]
+ *   DOT       process, name, a        P.s  P.x  P.x[a]
+ *   FOREIGN   process, name, a        P->x  P->x[a]
+ *   UNARY     op, a                   -a  ~a  not a
+ *   BINARY    op, a, b                a + b
+ *   CHAIN     op, items (2 or more)   a and b and c: IR_AND or IR_OR
+ *
+ * A chain is one node, so that long conditions do not make deep trees.
+ */
 enum dve_form {
   DVE_FORM_NUMBER,
   DVE_FORM_NAME,
@@ -43,18 +46,18 @@ struct dve_exprs {
   uint32_t n, capacity;
 };
 
-/* A place in the text of the node that it belongs to. */
+/* A span without its source, which is that of the enclosing node. */
 struct dve_range {
   uint32_t begin, end;
 };
 
-/* Large models are mostly expressions: the parts that no form has together share their room. */
+/* Large models consist mostly of expressions, so members of different forms share a union. */
 struct dve_expr {
   uint8_t form;     /* enum dve_form */
   uint8_t op;       /* enum ir_expr_kind */
-  bool closed;      /* in parentheses: a chain is not continued */
-  uint16_t height;  /* of the tree that it lowers to, about */
-  uint16_t highest; /* CHAIN: of its items */
+  bool closed;      /* a chain in parentheses is not extended */
+  uint16_t height;  /* roughly that of the tree that it is lowered to */
+  uint16_t highest; /* CHAIN: the greatest height of an item */
   struct span span;
   struct dve_expr *a;
   union {
@@ -144,20 +147,21 @@ struct dve_transitions {
 };
 
 enum dve_accepts {
-  DVE_ACCEPTS_BUCHI, /* or there is no section */
+  DVE_ACCEPTS_BUCHI, /* also without an accept section */
   DVE_ACCEPTS_GENBUCHI,
   DVE_ACCEPTS_MULLER,
   DVE_ACCEPTS_RABIN,
   DVE_ACCEPTS_STREETT
 };
 
-/* Sets of states in a row: of Büchi's kind one, which is not in `sets`; of pairs two each. */
+/* An accept section. `states` lists the states of all its sets in order, and a Rabin or Streett
+ * pair is two sets. Büchi acceptance has a single set and leaves `sets` empty. */
 struct dve_acceptance {
   enum dve_accepts kind;
-  struct span span; /* the word that says so */
+  struct span span; /* the keyword that gives the kind */
   struct dve_names_list states;
   struct {
-    uint32_t *at; /* where each set ends */
+    uint32_t *at; /* where each set ends in `states` */
     uint32_t n, capacity;
   } sets;
 };

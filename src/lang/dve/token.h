@@ -1,7 +1,7 @@
-/* token.h - the words of the DVE language.
+/* token.h - the tokens of DVE, and its lexer.
  *
- * The lexer is a function from a position to the next token; the parser keeps
- * one token of lookahead, which is all the grammar needs.
+ * The lexer returns one token at a time. The parser keeps one token of lookahead, which is all
+ * that the grammar needs.
  */
 #ifndef CAIRN_LANG_DVE_TOKEN_H
 #define CAIRN_LANG_DVE_TOKEN_H
@@ -12,12 +12,12 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* The longest identifier taken, in bytes. */
+/* The maximum length of an identifier, in bytes. */
 #define DVE_MAX_NAME 1000u
 
 enum dve_token_kind {
   DVE_END,
-  DVE_BAD, /* already reported */
+  DVE_BAD, /* invalid text, already reported */
   DVE_ID,
   DVE_NUMBER,
   /* keywords */
@@ -49,7 +49,7 @@ enum dve_token_kind {
   DVE_SYSTEM,
   DVE_TRANS,
   DVE_TRUE,
-  /* signs */
+  /* punctuation and operators */
   DVE_OPEN,       /* ( */
   DVE_CLOSE,      /* ) */
   DVE_OPEN_INDEX, /* [ */
@@ -97,14 +97,14 @@ struct dve_lexer {
   const struct source *source;
   struct diag *diag;
   uint32_t at;
-  bool open_comment; /* the text ends in one: already reported */
+  bool open_comment; /* the text ends inside a comment; already reported */
 };
 
-/* The next token; at the end of the text DVE_END, again and again. What is no
- * token is reported and given as one DVE_BAD. */
+/* Returns the next token, or DVE_END on every call at the end of the text. Invalid text is
+ * reported and returned as one DVE_BAD. */
 struct dve_token dve_lex(struct dve_lexer *);
 
-/* As it is written in the language, or for names and numbers what it is. */
+/* The spelling of a token for messages, or a description such as "a name". */
 const char *dve_token_name(enum dve_token_kind);
 
 #endif
