@@ -1,9 +1,8 @@
-/* assume.c - observed values as sets, and observed pairs as a table.
+/* assume.c - converts what a pilot search observed to value sets and a table of pairs.
  *
- * With them going backward leaves out more states than those that cannot be reached for
- * certain: all that a pilot's observations do not allow, and those that are reached through
- * such states only. Whoever searches has to see to it that there is none
- * (driver/methods/pilot.h).
+ * Unlike the static analyses, these are assumptions. With them, predecessors also exclude
+ * reachable states that the observations do not allow, and states reached only through those.
+ * The search must check that there are none (driver/methods/pilot.h).
  */
 #include "ir/values/pairs.h"
 
@@ -24,7 +23,8 @@ const struct values *bounds_assumed(const struct observed *observed,
   return all;
 }
 
-/* Places in the list of observed values, as the table numbers them. */
+/* Converts a bit set over the slot's list of observed values to a bit set over its indices in
+ * the table. */
 static uint64_t indices(const struct pairs *p, uint32_t number,
                         const struct observed_values *had, uint64_t places) {
   uint64_t bits = 0;
@@ -35,7 +35,8 @@ static uint64_t indices(const struct pairs *p, uint32_t number,
   return bits;
 }
 
-/* What goes with each value of slot number `a`, of number `b`. */
+/* Fills in the pairs of tracked slots a and b. If either had too many values to list, all pairs
+ * are allowed. */
 static void fill(struct pairs *p, const struct observed *observed, uint32_t a, uint32_t b) {
   const struct observed_values mine = observed_values(observed, p->slot[a]);
   const struct observed_values other = observed_values(observed, p->slot[b]);

@@ -1,13 +1,13 @@
-/* bounds.c - the values that slots can have, by an analysis of the flow of data.
+/* bounds.c - a data-flow analysis that finds the possible values of each slot.
  *
- * A slot that one process alone writes has a set of values for each location of that process;
- * another one has a single set. Actions are done on these sets in turn until none grows: their
- * guards cut the sets first. One is done again only if a set that it looked at has grown. What
- * depends on values of two slots together is not seen, so the sets may be too large, never too
- * small. A set that has grown often is widened, so that a counter takes few rounds; once the
- * work has become too much, one that grows becomes all of its type.
+ * A slot with a single writer has a value set for each location of that process; any other slot
+ * has one set. Actions are executed abstractly on these sets until none grows, and their guards
+ * narrow the sets first. An action is repeated only if a set that it read has grown. Relations
+ * between slots are ignored, so the sets may be too large but never too small. A set that has
+ * grown often is widened, so that counters converge quickly. Once the work limit is exceeded, a
+ * set that grows gets the slot's whole range.
  *
- * The messages of a channel share one set for each field.
+ * All messages of a channel share one set per field.
  */
 #include "ir/values/bounds.h"
 
@@ -17,28 +17,28 @@ enum { MOST_GROWTH = 16 };
 #define MOST_SETS (UINT32_C(1) << 20)
 #define MOST_WORK (UINT32_C(4) << 20)
 
-struct reading { /* what an action looked at, when it was done last */
-  uint32_t *at;  /* sets */
+struct reading { /* what an action read when it last ran, in round `done` */
+  uint32_t *at;  /* numbers of sets */
   uint32_t n, capacity, done;
 };
 
-struct finding { /* one action, done on sets */
+struct finding { /* the working state; each execution of an action is a round */
   struct bounds *b;
   const struct ir_action *action;
-  struct values *now; /* by slot: what this action has made of it, */
-  uint32_t *stamp;    /* if this is `round` */
+  struct values *now; /* [slot]: its values within the current action */
+  uint32_t *stamp;    /* [slot]: the round for which `now` is valid */
   uint32_t round, work;
   struct values *temporary;
-  struct reading *reading; /* of this action */
-  uint32_t *read, *grew;   /* by set: the last rounds in which it was looked at, and grew */
+  struct reading *reading; /* of the current action */
+  uint32_t *read, *grew;   /* [set]: the last round in which it was read, and grew */
   struct outcomes *outcomes;
   const struct values *assumed;
   bool changed;
 };
 
-/* ---- which slots ---- */
+/* ---- the writers of slots ---- */
 
-/* Slots that a target or a reference may be: n from the first one on. */
+/* The range of slots that a variable or element may denote, given the values of its index. */
 static struct ts_range reach(const struct ir_expr *e, const struct values *index) {
   const struct ir_variable *v = e->variable;
   if (e->kind == IR_VARIABLE)
@@ -58,7 +58,7 @@ static void note_writer(uint16_t *writer, struct ts_range slots, uint32_t proces
 
 static void note_writers(const struct ir_action *action, const struct small_steps *steps,
                          uint16_t *writer) {
-  /* Until the first one moves it is the receiver that stores; or the only one. */
+  /* Stores before the first move belong to the receiver, or to the only process. */
   const struct ir_process *who = action->move[action->n_moves - 1].process;
   for (uint32_t i = 0; i < steps->n; i++) {
     const struct small_step *s = &steps->at[i];
@@ -71,13 +71,14 @@ static void note_writers(const struct ir_action *action, const struct small_step
       const struct ir_range r = ir_range(s->expr->a);
       index = values_between(r.low, r.high);
     }
-    /* One that is hidden is set to zero by whatever comes to a state that is stored. */
+    /* A hidden variable is reset by every event, whichever process moves. Passing
+     * BOUNDS_UNWRITTEN as the writer makes the slots shared. */
     note_writer(writer, reach(s->expr, &index),
                 s->expr->variable->is_hidden || s->is_shared ? BOUNDS_NOBODY : who->index);
   }
 }
 
-/* ---- what is known in the midst of an action ---- */
+/* ---- values within an action ---- */
 
 static const struct ir_move *mover_of(const struct ir_action *action, uint32_t process) {
   for (uint32_t i = 0; i < action->n_moves; i++)
@@ -86,8 +87,8 @@ static const struct ir_move *mover_of(const struct ir_action *action, uint32_t p
   return NULL;
 }
 
-/* The set of a slot where nothing is known of the location of who writes it: it comes after
- * those of the locations, and has all that they have. */
+/* The set of a slot when its writer's location is unknown. It follows the per-location sets and
+ * is their union. */
 static uint32_t at_any(const struct bounds *b, uint32_t slot) {
   return b->first[slot + 1] - 1;
 }
@@ -117,6 +118,7 @@ static void set_now(struct finding *f, uint32_t slot, const struct values *value
 
 static struct values may_be(struct finding *f, const struct ir_expr *e);
 
+/* The values of a constant array at the given indices. */
 static struct values entries(const struct ir_variable *v, const struct values *index) {
   struct values all = values_none();
   const struct values in = values_within(index, 0, (int64_t)v->length - 1);
@@ -166,7 +168,7 @@ static struct values may_be(struct finding *f, const struct ir_expr *e) {
 
 /* ---- guards ---- */
 
-/* The slot, if it is certain which one it is; or TS_NONE. */
+/* The slot that e certainly denotes, or TS_NONE. */
 static uint32_t certain_slot(struct finding *f, const struct ir_expr *e) {
   if ((e->kind != IR_VARIABLE && e->kind != IR_ELEMENT) || e->variable->is_const)
     return TS_NONE;
@@ -177,7 +179,8 @@ static uint32_t certain_slot(struct finding *f, const struct ir_expr *e) {
   return r.n == 1 ? r.first : TS_NONE;
 }
 
-/* Cuts what a guard allows; false: it does not hold in any state. */
+/* Narrows the current values to those that the guard allows. Returns false if it cannot
+ * hold. */
 static bool assume(struct finding *f, const struct ir_expr *e);
 
 static bool assume_related(struct finding *f, enum ir_expr_kind kind, const struct ir_expr *a,
@@ -209,7 +212,7 @@ static bool assume(struct finding *f, const struct ir_expr *e) {
 
 /* ---- steps ---- */
 
-/* All that the slot's type has, for a set that grows too much. */
+/* Sets a set to everything that the slot's bytes can hold. */
 static void give_up(struct bounds *b, uint32_t slot, struct values *set) {
   const struct ts_slot *s = &b->shape->slot[slot];
   const int64_t half = INT64_C(1) << (8 * s->bytes - 1);
@@ -217,6 +220,7 @@ static void give_up(struct bounds *b, uint32_t slot, struct values *set) {
   *set = is_signed ? values_between(-half, half - 1) : values_between(0, 2 * half - 1);
 }
 
+/* Adds values to set `which` of a slot, and widens it if it has grown too often. */
 static void grow(struct finding *f, uint32_t slot, uint32_t which,
                  const struct values *values) {
   struct bounds *b = f->b;
@@ -269,7 +273,7 @@ static void take(struct finding *f, const struct small_step *step) {
   }
 }
 
-/* Where it begins, the process has its arguments and initial values. */
+/* Gives a new process its arguments and initial values, at its initial location. */
 static void be_born(struct finding *f, const struct small_step *step) {
   struct bounds *b = f->b;
   const struct ir_process *p = step->process;
@@ -311,7 +315,7 @@ static void do_step(struct finding *f, const struct small_step *step) {
   }
 }
 
-/* What was stored in slots that nobody alone writes. */
+/* Adds what the action stored in shared slots to their sets. */
 static void keep_shared(struct finding *f, const struct small_steps *steps) {
   for (uint32_t i = 0; i < steps->n; i++) {
     const struct small_step *s = &steps->at[i];
@@ -326,6 +330,7 @@ static void keep_shared(struct finding *f, const struct small_steps *steps) {
   }
 }
 
+/* Propagates the slots that only the mover writes to its target location. */
 static void keep_own(struct finding *f, const struct ir_move *move) {
   const struct bounds *b = f->b;
   const uint32_t p = move->process->index;
@@ -341,7 +346,8 @@ static void keep_own(struct finding *f, const struct ir_move *move) {
   }
 }
 
-/* Done again, it would find the same: nothing that it looked at has grown since it began. */
+/* True if repeating the action would add nothing: no set that it read has grown since it last
+ * started. */
 static bool is_settled(const struct finding *f) {
   const struct reading *r = f->reading;
   bool settled = r->done > 0;
@@ -375,7 +381,7 @@ static void do_action(struct finding *f, const struct small_steps *steps, bool *
   }
 }
 
-/* ---- all ---- */
+/* ---- the fixed point ---- */
 
 static void begin_variable(struct bounds *b, const struct ir_variable *v) {
   for (uint32_t i = 0; !v->is_const && i < v->length; i++) {
@@ -400,7 +406,8 @@ static void begin(struct bounds *b) {
     b->set[b->first[m->live_slot]] = values_between(0, m->n_slots);
 }
 
-/* Numbers the sets; where there would be too many, all slots have a single one. */
+/* Numbers the sets and returns their count. If there would be too many, every slot is treated
+ * as shared and gets one. */
 static uint32_t number_sets(const struct ir_model *m, uint16_t *writer, uint32_t *first,
                             uint32_t n_slots) {
   uint64_t n = 0;

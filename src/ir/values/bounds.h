@@ -1,7 +1,8 @@
-/* bounds.h - the values that the slots of a model without instances can have; of one that was
- * taken apart (flatten.h), those of processes that live. Private to this folder; see bounds.c.
+/* bounds.h - the possible values of each slot. Private to src/ir; bounds.c describes the
+ * analysis.
  *
- * A state with a slot whose value is not among these can never be reached.
+ * The model has no instances or is flattened (flatten.h); in that case the sets apply only to
+ * live processes. A state in which some slot has a value outside its set is unreachable.
  */
 #ifndef CAIRN_IR_VALUES_BOUNDS_H
 #define CAIRN_IR_VALUES_BOUNDS_H
@@ -16,37 +17,38 @@ enum { BOUNDS_SHARED = UINT16_MAX, BOUNDS_NOBODY = UINT16_MAX - 1 };
 struct bounds {
   const struct ir_model *model;
   const struct ts_shape *shape;
-  const uint16_t *writer; /* by slot: index of a process, or one of these */
-  const uint32_t *first;  /* by slot: its set, or the first of its sets, by location */
+  const uint16_t *writer; /* [slot]: its only writer's index, or one of the constants above */
+  const uint32_t *first;  /* [slot]: its set, or the first of its per-location sets */
   uint32_t n_sets;
   struct values *set;
   uint16_t *grown;
-  struct values *ever; /* by slot */
+  struct values *ever; /* [slot]: see bounds_ever() */
   struct {
     uint32_t *at;
     uint32_t n, capacity;
-  } * own; /* by process */
+  } * own; /* [process]: see bounds_own() */
 };
 
-/* In the arena of the model; `steps`: of each action. `assumed`: by slot, all that a variable
- * is taken to have after any action; or NULL. */
+/* Runs the analysis in the model's arena. `steps` has an entry for each action. `assumed`, if
+ * not NULL, limits for each slot the values that it may have after any action. */
 const struct bounds *bounds_find(const struct ir_model *, const struct ir_actions *,
                                  const struct ts_shape *, const struct small_steps *steps,
                                  const struct values *assumed);
 
-/* The same, of which only the types are known. */
+/* Trivial bounds: each slot may have every value of its type. */
 const struct bounds *bounds_of_types(const struct ir_model *, const struct ts_shape *);
 
-/* By slot, in the arena: the values that a pilot observed, as bounds_find() takes them. */
+/* Returns the values that a pilot search observed for each slot, as `assumed` for
+ * bounds_find(). */
 const struct values *bounds_assumed(const struct observed *, const struct ts_shape *,
                                     struct arena *);
 
-/* What the slot may have in a state with these locations. */
+/* The possible values of the slot, given the locations in `state`. */
 const struct values *bounds_at(const struct bounds *, uint32_t slot, const uint8_t *state);
-/* What it may have at any time, also within an action. */
+/* The possible values of the slot at any time, even in the middle of an action. */
 const struct values *bounds_ever(const struct bounds *, uint32_t slot);
 
-/* The slots whose bounds differ by the location of a process: those that it alone writes. */
+/* The slots that only this process writes, whose sets therefore depend on its location. */
 const uint32_t *bounds_own(const struct bounds *, const struct ir_process *, uint32_t *n);
 
 #endif

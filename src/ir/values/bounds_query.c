@@ -1,5 +1,5 @@
-/* bounds_query.c - the values that slots can have: what is known of them, or only their types.
- */
+/* bounds_query.c - look-ups in the result of the value analysis, and the trivial bounds that
+ * types give. */
 #include "ir/values/bounds.h"
 
 static void have_types(struct values *set, struct ir_variable *const *variable, uint32_t n) {

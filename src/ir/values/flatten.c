@@ -1,9 +1,9 @@
-/* flatten.c - a model with instances as one without.
+/* flatten.c - converts a model with instances to one with fixed processes.
  *
- * Each seat becomes a process, whose variables and channels have the slots of that seat. Its
- * expressions name these; its own number is a constant, and how many live a variable. So what
- * is worked out for models without instances, slot by slot, can be asked of these, too. Checks
- * that an index is in its range are left out: whoever uses this fires what it finds.
+ * Each instance becomes a process whose variables and channels have that instance's slots, and
+ * its expressions are specialised to refer to them. Its _pid becomes a constant, and _nr_pr a
+ * variable. The slot-based analyses for models without instances then apply to it. Index checks
+ * are dropped, so a user of the result must confirm its findings by firing the real event.
  */
 #include "ir/values/flatten.h"
 
@@ -11,17 +11,17 @@ struct making {
   const struct ir_model *whole;
   struct arena *arena;
   struct value_births *births;
-  bool reached;             /* what an instance begins with is taken for granted */
-  struct ir_variable *live; /* NULL: their number is always the same */
-  /* of the seat that is made */
+  bool reached;             /* initial values of an instance may be assumed */
+  struct ir_variable *live; /* the number of live processes; NULL if constant */
+  /* the instance being flattened: */
   const struct ir_seat *seat;
   uint32_t number;
   struct ir_process *process;
   struct ir_channel **channel;
-  bool checks; /* one was left out */
+  bool checks; /* in the current edge */
 };
 
-/* How far the slots of the seat are from those that the template names. */
+/* The distance from the template's slot numbers to this instance's. */
 static uint32_t further(const struct making *m) {
   return m->seat->first_slot - m->seat->process->frame_slot;
 }
@@ -69,7 +69,8 @@ static struct ir_channel *own_channel(const struct making *m, const struct ir_ch
   return c->owner != NULL ? m->channel[k] : m->whole->channel[c->index];
 }
 
-/* LENGTH or ROOM of a channel that is always the same. */
+/* Rewrites len() or the free capacity of a constant channel in terms of its message count.
+ * Returns e if the channel is not constant. */
 static struct ir_expr *messages(const struct making *m, struct ir_expr *e) {
   const struct which w =
       which_channels(m->whole, m->births, m->reached ? m->seat : NULL, m->number, e->a);
@@ -105,12 +106,13 @@ static struct ir_expr *with_own_parts(struct making *m, struct ir_expr *e) {
   return x;
 }
 
-/* Whether the index may be out of its range, as far as types tell. */
+/* True if the index may be out of range, judging by types alone. */
 static bool may_be_outside(const struct ir_expr *e) {
   const struct ir_range r = ir_range(e->a);
   return r.low < 0 || r.high >= e->value;
 }
 
+/* Specialises e for the current instance. Unchanged subexpressions are shared. */
 static struct ir_expr *own(struct making *m, struct ir_expr *e) {
   if (e == NULL)
     return NULL;
@@ -187,7 +189,7 @@ static const struct ir_operation *own_operation(struct making *m,
   return mine;
 }
 
-/* is_checked: by edge. */
+/* Specialises the edges, and sets check_dropped[i] for each. */
 static const struct ir_edge *own_edges(struct making *m, bool *is_checked) {
   const struct ir_process *p = m->seat->process;
   struct ir_edge *edge = ARENA_ARRAY(m->arena, p->n_edges + (size_t)1, struct ir_edge);
@@ -202,7 +204,7 @@ static const struct ir_edge *own_edges(struct making *m, bool *is_checked) {
   return edge;
 }
 
-/* ---- seats ---- */
+/* ---- instances ---- */
 
 static struct ir_variable **own_variables(const struct making *m) {
   const struct ir_process *p = m->seat->process;
@@ -239,7 +241,7 @@ static struct ir_channel **own_channels(const struct making *m) {
   return list;
 }
 
-/* Whether nobody ever assigns the variable that a channel of the template was made for. */
+/* True if the variable that was initialised with this channel is never assigned. */
 static bool keeps_handle(const struct making *m, const struct ir_channel *c) {
   const struct ir_process *p = m->seat->process;
   struct ir_expr index = {.kind = IR_CONST, .value = (int32_t)c->handle_element};
@@ -280,7 +282,7 @@ static void make_seat(struct making *m, const struct ir_seat *seat, uint32_t num
   as->is_checked = is_checked;
 }
 
-/* ---- all ---- */
+/* ---- the whole model ---- */
 
 static struct ir_variable *live_variable(const struct ir_model *m) {
   static const struct ir_type byte = {.name = "byte", .bits = 8, .is_signed = false};
@@ -298,7 +300,7 @@ static struct ir_variable *live_variable(const struct ir_model *m) {
   return v;
 }
 
-/* Who lives at first, as processes of the plain model. */
+/* The initial processes, as processes of the plain model. */
 static struct ir_process **own_active(const struct apart *a) {
   const struct ir_model *m = a->whole;
   struct ir_process **active =
@@ -318,7 +320,7 @@ static const struct ir_channel *channel_of_seat(const struct apart *a, uint32_t 
   return c->owner == NULL ? c : a->seat[seat].channel[k];
 }
 
-/* The channels of operations. */
+/* Finds the channels that each action's operation may use. */
 static void find_channels(struct apart *a, const struct making *m,
                           const struct ir_actions *actions) {
   struct arena *arena = a->whole->arena;

@@ -1,6 +1,6 @@
-/* flatten.h - a model with instances as one without: each seat is a process of its own.
- * Private to this folder; see flatten.c.
- */
+/* flatten.h - converts a model with instances to one with fixed processes. Each possible
+ * instance, that is, each template in each process slot, becomes a process of its own. Private
+ * to src/ir. */
 #ifndef CAIRN_IR_VALUES_FLATTEN_H
 #define CAIRN_IR_VALUES_FLATTEN_H
 
@@ -8,35 +8,35 @@
 
 struct apart_seat {
   const struct ir_seat *seat;
-  uint32_t number;                   /* its slot */
-  bool is_alone;                     /* no other template may sit there */
-  struct ir_channel *const *channel; /* of its own, in the order of the model */
-  const bool *is_named;              /* by channel: its handle has its number at all times */
-  const struct ir_effect *start;     /* as the process has them */
-  /* By edge: a check of it was left out, that an index is in its range, or that nobody else
-   * claims a channel for himself. */
+  uint32_t number;                   /* its process slot */
+  bool is_alone;                     /* no other template can occupy that slot */
+  struct ir_channel *const *channel; /* its own channels, in the model's order */
+  const bool *is_named;              /* [own channel]: its variable always holds its number */
+  const struct ir_effect *start;     /* the effects that run when it is created */
+  /* [edge]: an index check or an xr/xs check was dropped from it */
   const bool *is_checked;
 };
 
 struct apart {
-  const struct ir_model *whole, *plain; /* the plain one has the same slots; its offsets are
-                                         * those of the state */
-  const struct apart_seat *seat;        /* by process of the plain one */
-  const uint32_t *first;                /* by slot: the first of its seats, of n_slots + 1 */
-  const struct ir_actions *actions; /* the same numbers, each with the process of its seat */
-  /* By action: the channel of its operation, where it is always the same one, */
+  /* both have the same slots; offsets in `plain` count from the start of the state */
+  const struct ir_model *whole, *plain;
+  const struct apart_seat *seat; /* [process of `plain`] */
+  const uint32_t *first;         /* [process slot]: its first instance; n_slots + 1 entries */
+  const struct ir_actions *actions; /* numbered as before, with the processes of `plain` */
+  /* [action]: the channel of its operation if that is constant, or NULL */
   const struct ir_channel *const *constant;
-  const struct which *which; /* and else which it may be: of the whole model */
+  const struct which *which; /* [action]: its possible channels, in the original model */
   uint32_t n_global_channels;
-  struct ir_channel *const *global_channel; /* by number, less 1 */
+  struct ir_channel *const *global_channel; /* [channel number - 1] */
 };
 
-/* In the arena of the model, after ir_layout(). What is asked of who lives, where others are,
- * or channels whose number is not known, stays as it is. `reached`: it need hold only in states
- * that can be reached, where what a process never assigns is what it began with. */
+/* Flattens a model after ir_layout(), in its arena. Expressions about the existence or location
+ * of other processes, or about channels whose number is unknown, are left as they are. With
+ * `reachable_only`, the result need hold only in reachable states, where a variable that is
+ * never assigned keeps its initial value. */
 const struct apart *apart_of(const struct ir_model *, const struct ir_actions *, bool reached);
 
-/* Whether the value takes more than the slots of a row. */
+/* True if the expression cannot be evaluated from the slots of a partial state. */
 bool apart_is_unseen(const struct ir_expr *);
 
 #endif

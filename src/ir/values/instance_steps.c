@@ -1,10 +1,11 @@
-/* instance_steps.c - what the edges of a model with instances do, cut into small steps.
+/* instance_steps.c - splits the edges of a flattened model into small steps.
  *
- * There are two cuts. To go backward each edge has its own steps, whatever comes before or
- * after it in an event, and an operation is one step whose channel is looked for in the state.
- * To find out what may happen at all there are actions as in a model without instances: one for
- * each channel that an operation may be on, and one for each handshake. What follows within an
- * event is another action there, so that states between are among those that may be reached.
+ * There are two splittings. For predecessors, each edge has its own steps, regardless of what
+ * precedes or follows it in an event, and a channel operation is one step whose channel is
+ * looked up in the state. For the value analyses, the actions resemble those of a model without
+ * instances: one for each channel that an operation may use, and one for each rendezvous. Each
+ * edge of an atomic sequence is a separate action there, so the analyses count intermediate
+ * states as reachable.
  */
 #include "ir/values/instance_steps.h"
 
@@ -15,7 +16,8 @@ bool seat_keeps(const struct ir_process *p, const struct ir_edge *e) {
          ((e->flags & IR_KEEPS) || (p->location[e->to].flags & IR_IN_DSTEP));
 }
 
-/* Whether the operation may be on a channel with places, or on one without. */
+/* True if the operation may use a buffered channel or, without `buffered`, a rendezvous
+ * channel. */
 static bool may_have(const struct apart *a, uint32_t action, bool places) {
   const struct ir_model *m = a->whole;
   if (a->constant[action] != NULL)
@@ -36,7 +38,7 @@ bool seat_is_long(const struct apart *a, uint32_t action) {
          (move->edge->operation != NULL && may_have(a, action, false));
 }
 
-/* ---- steps that both cuts have ---- */
+/* ---- steps common to both splittings ---- */
 
 static bool is_stored(const struct ir_expr *target) {
   return target->kind == IR_VARIABLE || target->kind == IR_ELEMENT;
@@ -75,8 +77,9 @@ static void work_out_sent(struct making *m, const struct ir_operation *o,
     work_out(m, o->value[i], c == NULL ? NULL : c->field[i], first + i);
 }
 
-/* Who may begin: for analyses one seat, or (TS_NONE) any of the template's, of which nothing
- * is known then; to go backward whoever has. */
+/* How a run statement is modelled. For the analyses it creates the given instance or, with
+ * TS_NONE, any instance of its template, whose values are then unknown. For predecessors it is
+ * one SMALL_RUN, and the state shows which instance was created. */
 struct birth {
   bool is_analysis;
   uint32_t seat;
@@ -141,7 +144,7 @@ static void effects(struct making *m, const struct apart *a, const struct ir_eff
 
 static const struct birth backward = {false, TS_NONE}, anybody = {true, TS_NONE};
 
-/* ---- to go backward ---- */
+/* ---- steps for predecessors ---- */
 
 static struct small_steps steps_of(const struct apart *a, uint32_t action) {
   struct making m = {.arena = a->whole->arena};
@@ -187,7 +190,7 @@ const struct small_steps *seat_starts(const struct apart *a) {
   return steps;
 }
 
-/* ---- all that may happen ---- */
+/* ---- actions for the analyses ---- */
 
 struct all {
   const struct apart *a;
@@ -201,7 +204,7 @@ struct all {
   } steps;
 };
 
-/* The move or moves, which stay where they are. */
+/* Appends an action. The moves are not copied. */
 static void add_action(struct all *all, const struct ir_move *move, uint32_t n_moves,
                        const struct small_steps *steps) {
   struct arena *arena = all->a->whole->arena;
@@ -209,7 +212,7 @@ static void add_action(struct all *all, const struct ir_move *move, uint32_t n_m
   *ARENA_PUSH(arena, &all->steps) = *steps;
 }
 
-/* Whether the operation may be on this channel of the plain model. */
+/* True if the action's operation may use this channel of the plain model. */
 static bool may_be_on(const struct all *all, uint32_t action, uint32_t channel) {
   const struct apart *a = all->a;
   const struct ir_channel *c = a->plain->channel[channel];
@@ -290,7 +293,7 @@ static void add_plain(struct all *all, const struct ir_move *move, const struct 
   add_action(all, move, 1, &m.steps);
 }
 
-/* The template of the one process that it begins; NULL: none, or more. */
+/* The template that the edge runs, or NULL unless it has exactly one run. */
 static const struct ir_process *only_run(const struct ir_edge *e) {
   const struct ir_process *only = NULL;
   for (uint32_t i = 0; i < e->n_effects; i++) {
@@ -316,7 +319,8 @@ static void add_edge(struct all *all, uint32_t action) {
       add_plain(all, move, &(struct birth){true, i});
 }
 
-/* Variables that get the number of a channel when it is made: its owner's (NULL: globals). */
+/* Adds steps that store the number of each of the owner's channels in its variable. The owner
+ * is NULL for global channels. */
 static void store_handles(struct making *m, const struct apart *a,
                           const struct ir_process *owner) {
   for (uint32_t i = 0; i < a->plain->n_channels; i++) {
@@ -327,15 +331,15 @@ static void store_handles(struct making *m, const struct apart *a,
     e[0] = (struct ir_expr){.kind = IR_CONST, .value = (int32_t)c->handle_element};
     e[1] = (struct ir_expr){.kind = IR_ELEMENT, .variable = c->handle, .a = &e[0]};
     e[2] = owner == NULL ? (struct ir_expr){.kind = IR_CONST, .value = (int32_t)i + 1}
-                         : (struct ir_expr){.kind = IR_LIVE}; /* any number of a byte */
+                         : (struct ir_expr){.kind = IR_LIVE}; /* stands for any byte */
     const uint32_t temporary = making_temporaries(m, 1);
     work_out(m, &e[2], NULL, temporary);
     store(m, &e[1], temporary);
   }
 }
 
-/* Where a process begins, it does something to itself first; the first of all stands in for
- * the beginning of the model, too. */
+/* Adds the initialisation of an instance as a self-loop at its initial location. That of
+ * instance 0 also initialises the global channel variables. */
 static void add_start(struct all *all, uint32_t seat) {
   struct arena *arena = all->a->whole->arena;
   const struct ir_process *p = all->a->plain->process[seat];
@@ -353,9 +357,10 @@ static void add_start(struct all *all, uint32_t seat) {
     add_action(all, move, 1, &m.steps);
 }
 
-/* A process that is run finds in globals what the one before it in its seat has left there, and
- * until then its location reads as 0. So that says nothing of them, unless it begins at 0 and
- * never ends. */
+/* Marks stores to globals that must not be tracked per location of the writer. A process that
+ * is created by run sees what its slot's previous occupant left in the globals, and its
+ * location reads as 0 until it exists. So its location says nothing about them, unless it
+ * starts at location 0 and never terminates. */
 static void share_globals(struct all *all) {
   const struct ir_model *m = all->a->plain;
   bool *shares = ARENA_ARRAY(m->arena, m->n_processes + (size_t)1, bool);

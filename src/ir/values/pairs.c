@@ -1,16 +1,16 @@
-/* pairs.c - which values two slots can have at the same time, by an analysis of the flow of
- * data.
+/* pairs.c - a data-flow analysis that finds which values two slots can have at the same time.
  *
- * For each two slots of few values (variables, locations, counts of messages) it is known which
- * pairs of values a reachable state may have: at first those of the initial state. Each action
- * is done again and again, until no pair is added to those that it has looked at. It is done on
- * a row of which only the locations of its processes are known; where a guard or a step needs a
- * slot, the action is gone through with each value of it that goes with what is known so far.
- * What is not looked at is not known. In the end each value that was written goes with each
- * value of another slot that went with all that was known before, or was written, too.
+ * For any two tracked slots (variables, locations and channel lengths with few values), a table
+ * lists the pairs of values that a reachable state may have. It starts with those of the
+ * initial state. Each action is repeated until the table rows that it read stop growing. It
+ * runs on a partial state in which only the locations of its processes are known. When a guard
+ * or step needs a slot, the analysis branches on each value that is compatible with what is
+ * known so far; untracked slots stay unknown. At the end, each written value is paired with the
+ * other written values, and with every value of another slot that was compatible with all the
+ * branch's assumptions.
  *
- * So mutual exclusion, and what a lock says about where its owner is, are found. The pairs may
- * be too many, never too few.
+ * This finds mutual exclusion, and what a lock implies about its owner's location. The table
+ * may have too many pairs, but never too few.
  */
 #include "ir/values/pairs.h"
 
@@ -24,9 +24,9 @@ struct temporary {
   bool known;
 };
 
-struct looked { /* what an action looked at, when it was done last */
+struct looked { /* the table rows that an action read when it last ran */
   uint64_t *row;
-  uint32_t done; /* 0: it never was */
+  uint32_t done; /* the round of that run; 0: never */
 };
 
 struct search {
@@ -36,17 +36,17 @@ struct search {
   const struct small_steps *steps;
   const struct ts_shape *shape;
   struct holes row;
-  uint64_t *cur; /* by depth: the set of the values that go with all that is known */
+  uint64_t *cur; /* [depth]: the set of values compatible with all assumptions */
   const uint64_t *uncommitted;
   uint32_t depth;
-  uint32_t branches; /* values that may still be gone through, one by one */
+  uint32_t branches; /* the remaining budget for branching */
   struct temporary *temporary;
-  uint32_t *written, n_written; /* numbers */
+  uint32_t *written, n_written; /* numbers of tracked slots */
   bool *is_written;
   uint64_t work;
-  uint32_t round;        /* actions done so far */
-  uint32_t *grew;        /* by row of the table: the round in which pairs were added */
-  struct looked *looked; /* of this action */
+  uint32_t round;        /* executions of actions so far */
+  uint32_t *grew;        /* [table row]: the last round in which it grew */
+  struct looked *looked; /* of the current action */
 };
 
 static uint64_t *current(const struct search *s) {
@@ -57,9 +57,9 @@ static uint64_t may_have(const struct search *s, uint32_t number) {
   return pairs_get(s->p, current(s), number);
 }
 
-/* ---- what an action does to pairs ---- */
+/* ---- adding pairs ---- */
 
-/* The value of that bit goes with all of the set, and they with it. */
+/* Makes the value with this bit compatible with all values in the set, and vice versa. */
 static void add(struct search *s, uint32_t bit, const uint64_t *set) {
   const uint64_t words = s->p->words;
   uint64_t *with = &s->p->with[bit * words];
@@ -74,7 +74,7 @@ static void add(struct search *s, uint32_t bit, const uint64_t *set) {
   }
 }
 
-/* What was written to a slot: all that it ever has, where that is not known. */
+/* The values that a written slot may now have: all of them if it is unknown. */
 static uint64_t left_in(const struct search *s, uint32_t number) {
   const uint32_t slot = s->p->slot[number];
   if (holes_is(&s->row, slot))
@@ -83,7 +83,8 @@ static uint64_t left_in(const struct search *s, uint32_t number) {
   return index == PAIRS_NO_VALUE ? 0 : UINT64_C(1) << index;
 }
 
-/* Nobody needs the set of this depth any more: it becomes that after the action. */
+/* Adds the pairs of the state after the action. Overwrites the set of the current depth, which
+ * is no longer needed. */
 static void end_of_action(struct search *s) {
   uint64_t *after = current(s);
   for (uint32_t i = 0; i < s->n_written; i++)
@@ -99,9 +100,9 @@ static void end_of_action(struct search *s) {
   }
 }
 
-/* ---- going through an action ---- */
+/* ---- executing an action ---- */
 
-/* Goes on at a step, or with the guards. */
+/* Executes the action from step `at`, or from the start if `at` is GUARDS. */
 static void go_on(struct search *s, uint32_t at);
 
 static bool can_branch(const struct search *s, uint32_t slot) {
@@ -111,7 +112,8 @@ static bool can_branch(const struct search *s, uint32_t slot) {
          holes_is(&s->row, slot);
 }
 
-/* One more slot is known; false: that value does not go with what was known before. */
+/* Assumes a value for a slot, one level deeper. Returns false if that leaves some slot without
+ * a possible value. */
 static bool learn(struct search *s, uint32_t number, uint32_t index) {
   const uint64_t *now = current(s), *with = pairs_row(s->p, number, index);
   s->depth++;
@@ -120,17 +122,18 @@ static bool learn(struct search *s, uint32_t number, uint32_t index) {
   bits_set(s->looked->row, s->p->first[number] + index);
   for (uint32_t w = 0; w < s->p->words; w++) {
     const uint64_t lower =
-        s->p->all[w] & ~s->p->last[w]; /* any of a slot carries to its last bit */
+        s->p->all[w] & ~s->p->last[w]; /* the sum carries into the last bit */
     next[w] = now[w] & with[w];
     empty |= s->p->last[w] & ~(((next[w] & lower) + lower) | next[w]);
   }
   return empty == 0;
 }
 
+/* Resumes the action at `at` with each possible value of an unknown slot. */
 static void branch(struct search *s, uint32_t slot, uint32_t at) {
   const uint32_t number = s->p->number[slot], mark = s->row.n_changes, n_written = s->n_written;
   const uint32_t branches = s->branches, n_values = bits_count(may_have(s, number));
-  s->branches = n_values == 0 ? 0 : branches / n_values; /* each value has its part of them */
+  s->branches = n_values == 0 ? 0 : branches / n_values; /* split the budget */
   for (uint64_t rest = may_have(s, number); rest != 0; rest &= rest - 1) {
     const uint32_t index = (uint32_t)__builtin_ctzll(rest);
     if (learn(s, number, index)) {
@@ -217,9 +220,9 @@ static enum outcome change_count(struct search *s, uint32_t at) {
   return GOES_ON;
 }
 
-/* ---- processes that come and go ---- */
+/* ---- process creation and termination ---- */
 
-/* Goes on where so many live; then it is another number. */
+/* Requires that `from` processes are live, and changes their number to `to`. */
 static enum outcome change_live(struct search *s, uint32_t at, int32_t from, int32_t to) {
   const uint32_t slot = s->model->live_slot;
   if (!s->model->live_varies)
@@ -272,7 +275,7 @@ static enum outcome begin_process(struct search *s, uint32_t at) {
   const struct small_step *step = &s->steps->at[at];
   const struct ir_process *p = step->process;
   const int32_t number = (int32_t)step->number;
-  if (step->is_unseen) { /* it, or another one */
+  if (step->is_unseen) { /* this instance or another one */
     write(s, s->model->live_slot, (struct temporary){0, false});
     forget_process(s, p);
     return GOES_ON;
@@ -310,7 +313,7 @@ static enum outcome do_step(struct search *s, uint32_t at) {
   }
 }
 
-/* One part of a guard after the other. */
+/* Tests the conjuncts of a guard in order. One that cannot be decided is assumed to hold. */
 static enum outcome hold(struct search *s, const struct ir_expr *e) {
   if (e == NULL)
     return GOES_ON;
@@ -357,7 +360,7 @@ static const uint64_t *uncommitted(const struct search *s) {
   return set;
 }
 
-/* Who moves lives. */
+/* A process that moves is live, so the number of processes exceeds its own number. */
 static void learn_live(struct search *s) {
   const struct ir_model *m = s->model;
   const uint32_t number = m->live_varies ? s->p->number[m->live_slot] : TS_NONE;
@@ -369,7 +372,7 @@ static void learn_live(struct search *s) {
 static void do_action(struct search *s) {
   s->depth = 0;
   s->branches = MOST_BRANCHES;
-  /* Nobody may be at a committed location, unless the action begins at one. */
+  /* Unless the action starts at a committed location, no process can be at one. */
   const struct ir_move *first = s->action->move;
   const bool is_committed = first->process->location[first->edge->from].flags & IR_COMMITTED;
   memcpy(current(s), is_committed ? s->p->all : s->uncommitted,
@@ -391,14 +394,14 @@ static void do_action(struct search *s) {
   holes_take_back(&s->row, mark);
 }
 
-/* ---- all ---- */
+/* ---- the fixed point ---- */
 
 static void begin_variable(struct search *s, const struct ir_variable *v) {
   for (uint32_t i = 0; !v->is_const && i < v->length; i++)
     holes_set(&s->row, v->first_slot + i, v->initial == NULL ? 0 : v->initial[i]);
 }
 
-/* Whether it is there at first. */
+/* True if the process exists in the initial state. */
 static bool is_active(const struct ir_model *m, const struct ir_process *p) {
   bool is = !m->live_varies;
   for (uint32_t i = 0; i < m->n_active; i++)
@@ -406,7 +409,7 @@ static bool is_active(const struct ir_model *m, const struct ir_process *p) {
   return is;
 }
 
-/* The pairs of the initial state; then nothing of the row is known. */
+/* Adds the pairs of the initial state, and then makes every slot unknown. */
 static void begin(struct search *s, const struct ir_model *m) {
   const struct pairs *p = s->p;
   uint8_t *now = ARENA_ARRAY(m->arena, p->n, uint8_t);
@@ -427,7 +430,7 @@ static void begin(struct search *s, const struct ir_model *m) {
   memset(s->row.hole, 0xFF, BITS_WORDS(s->shape->n_slots) * sizeof *s->row.hole);
 }
 
-/* Whether the action would do now what it did last. */
+/* True if repeating the action would add nothing: no row that it read has grown. */
 static bool is_done(const struct search *s, const struct looked *looked) {
   for (uint32_t w = 0; looked->done > 0 && w < s->p->words; w++)
     for (uint64_t rest = looked->row[w]; rest != 0; rest &= rest - 1)
@@ -436,7 +439,7 @@ static bool is_done(const struct search *s, const struct looked *looked) {
   return looked->done > 0;
 }
 
-/* Until no pair is added; false: it takes too long. */
+/* Repeats the actions until no pair is added. Returns false if a limit is exceeded. */
 static bool find_all(struct search *s, const struct ir_actions *actions,
                      const struct small_steps *steps) {
   const uint32_t words = s->p->words;

@@ -1,4 +1,4 @@
-/* pairs_query.c - whether a row has two values that never come together. */
+/* pairs_query.c - checks a partial state against the table of compatible pairs. */
 #include "ir/values/pairs.h"
 
 static uint8_t read_one(const struct pairs *p, const struct holes *row, uint32_t number) {
@@ -24,7 +24,7 @@ static bool goes_with_all(const struct pairs *p, const uint8_t *now, uint32_t nu
   return true;
 }
 
-/* Reads again what was changed; `before`: to take that back. */
+/* Updates `now` for the logged changes, and saves the old indices in `before`. */
 static void read_changes(const struct pairs *p, const struct holes *row, uint8_t *now,
                          uint8_t *before) {
   for (uint32_t i = 0; i < row->n_changes; i++) {

@@ -1,5 +1,4 @@
-/* pairs_select.c - of which slots it is looked at what values they have together.
- */
+/* pairs_select.c - selects the slots that the pair analysis tracks, and lays out its table. */
 #include "ir/values/pairs.h"
 
 #include <string.h>
@@ -10,7 +9,8 @@ static bool is_looked_at(const struct ir_process *p, const bool *looked) {
   return !p->is_property && (looked == NULL || looked[p->index]);
 }
 
-/* Variables alone: where a process may not be there, its place is zero. */
+/* Fills in the values of variables. With `tracked`, a process may not exist, so its variables
+ * may also be zero. */
 static void values_of_variables(const struct ir_model *m, const struct ts_shape *shape,
                                 const struct bounds *bounds, const bool *looked,
                                 struct values *all) {
@@ -32,7 +32,7 @@ static void values_of_variables(const struct ir_model *m, const struct ts_shape 
     }
 }
 
-/* By slot; none: it is not looked at. */
+/* The possible values of each slot. An empty set means that it cannot be tracked. */
 static struct values *values_of_slots(const struct ir_model *m, const struct ts_shape *shape,
                                       const struct bounds *bounds, const bool *looked) {
   struct values *all = ARENA_ARRAY(m->arena, shape->n_slots + (size_t)1, struct values);
@@ -54,7 +54,8 @@ static bool is_taken(const struct values *values, uint32_t most) {
          values->low >= VALUES_FIRST && values->high < VALUES_FIRST + VALUES_BITS;
 }
 
-/* Slots with at most so many values, that the table is not too large. */
+/* The largest limit on values per tracked slot, a power of two, for which the table fits.
+ * Returns 0 if there is none that leaves two slots. */
 static uint32_t most_values(const struct values *values, uint32_t n_slots) {
   for (uint32_t most = PAIRS_VALUES; most > 1; most /= 2) {
     uint64_t n = 0, rows = 0;

@@ -1,11 +1,11 @@
-/* partial_state.c - a row of which some slots are not known. */
+/* partial_state.c - reads, changes and evaluates expressions in a state with unknown slots. */
 #include "ir/values/partial_state.h"
 
 #include "ir/values/value_set.h"
 
 #include "base/bits.h"
 
-/* ---- the row ---- */
+/* ---- slots ---- */
 
 int32_t holes_value(const struct holes *w, uint32_t slot) {
   return (int32_t)ts_value(&w->shape->slot[slot], w->at);

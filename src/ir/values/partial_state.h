@@ -1,7 +1,7 @@
-/* partial_state.h - a row of which some slots are not known. Private to this folder.
+/* partial_state.h - a state vector in which some slots are unknown. Private to src/ir.
  *
- * The slots that are not known are its holes. Every change is noted, so that it can be taken
- * back. Of models without instances.
+ * Every change is logged, so that a search over the unknowns can backtrack. Expressions must
+ * come from a model without instances, or from a flattened one (flatten.h).
  */
 #ifndef CAIRN_IR_VALUES_PARTIAL_STATE_H
 #define CAIRN_IR_VALUES_PARTIAL_STATE_H
@@ -12,6 +12,7 @@
 
 enum { HOLES_CHANGES = 4096 };
 
+/* A log entry: what a slot was before a change. */
 struct holes_change {
   uint32_t slot;
   int32_t value;
@@ -21,27 +22,29 @@ struct holes_change {
 struct holes {
   const struct ts_shape *shape;
   uint8_t *at;
-  uint64_t *hole; /* by slot */
+  uint64_t *hole; /* a bit set of slots */
   struct holes_change *change;
   uint32_t n_changes;
-  bool spent; /* there were more than HOLES_CHANGES: it is not to be used */
+  bool spent; /* the log exceeded PARTIAL_CHANGES; the state is invalid */
 };
 
 int32_t holes_value(const struct holes *, uint32_t slot);
 bool holes_is(const struct holes *, uint32_t slot);
 void holes_set(struct holes *, uint32_t slot, int32_t value);
 void holes_make(struct holes *, uint32_t slot);
-/* Until there are no more changes than that. */
+/* Undoes changes until only n_changes remain in the log. */
 void holes_take_back(struct holes *, uint32_t n_changes);
 
-/* Unknown where it depends on a hole, or is a model error. */
+/* Evaluates an expression. The result is unknown if it depends on an unknown slot or is a model
+ * error. */
 struct ir_value holes_known(const struct holes *, const struct ir_expr *);
-/* The slot of a VARIABLE or ELEMENT; TS_NONE: it is not known, or there is none. */
+/* The slot of an IR_VARIABLE or IR_ELEMENT, or TS_NONE if the index is unknown or out of
+ * range. */
 uint32_t holes_slot(const struct holes *, const struct ir_expr *);
-/* A hole that the value depends on, or TS_NONE. */
+/* An unknown slot that the expression depends on, or TS_NONE. */
 uint32_t holes_in(const struct holes *, const struct ir_expr *);
-/* Finds the hole, and the value of it, for which the expression is `want` in its lowest bits,
- * if it is made of one hole by steps that can be undone. */
+/* Solves "expression = want" in the lowest `bits` bits for *slot and *value. Returns false
+ * unless the expression applies only invertible operations to one unknown. */
 bool holes_solve(const struct holes *, const struct ir_expr *, uint32_t want, uint32_t bits,
                  uint32_t *slot, int32_t *value);
 

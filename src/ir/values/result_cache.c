@@ -1,12 +1,12 @@
-/* result_cache.c - a table by hash, in which the last one of a place stays. */
+/* result_cache.c - a direct-mapped cache: a new result replaces the one with the same hash. */
 #include "ir/values/result_cache.h"
 
 #include <string.h>
 
-enum { PLACE_BITS = 8, LARGE = 16 }; /* sets that span less are worked out sooner than found */
+enum { PLACE_BITS = 8, LARGE = 16 }; /* narrower operands bypass the cache */
 
 struct outcome {
-  enum ir_expr_kind kind; /* IR_CONST: none yet */
+  enum ir_expr_kind kind; /* IR_CONST: the entry is empty */
   struct values a, b, is;
 };
 

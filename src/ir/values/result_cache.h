@@ -1,7 +1,7 @@
-/* result_cache.h - what operators give of sets of values, remembered. Private to this folder.
+/* result_cache.h - caches the results of operators on value sets. Private to this folder.
  *
- * An analysis asks for the same again and again, since sets mostly stay as they are from one
- * action to the next; and of large sets it takes long.
+ * The analysis repeats the same operations, because most sets do not change from one action to
+ * the next, and operations on large sets are slow.
  */
 #ifndef CAIRN_IR_VALUES_RESULT_CACHE_H
 #define CAIRN_IR_VALUES_RESULT_CACHE_H
@@ -10,10 +10,10 @@
 
 struct outcomes;
 
-/* In the arena. */
+/* Makes an empty cache in the arena. */
 struct outcomes *outcomes_open(struct arena *);
 
-/* As values_of_operator(). */
+/* A cached values_of_operator(). */
 struct values outcomes_of(struct outcomes *, enum ir_expr_kind, const struct values *a,
                           const struct values *b);
 

@@ -1,4 +1,5 @@
-/* small_steps.c - what an action does, in the order that ir.h says. */
+/* small_steps.c - splits an action into small steps, in the order of evaluation that ir.h
+ * defines. */
 #include "ir/values/small_steps.h"
 
 struct small_step *making_add(struct making *m, enum small_step_kind kind) {

@@ -1,9 +1,9 @@
-/* small_steps.h - what an action does, cut into steps that each can be done and undone alone.
- * Private to this folder.
+/* small_steps.h - an action as a list of small steps that can each be executed or undone alone.
+ * Private to src/ir.
  *
- * An assignment works out a value, and stores it; a message is worked out value by value, then
- * put into the channel, and so on. Between the two a value is in a temporary of the action, and
- * each temporary is used for one value only. For models with instances see instance_steps.h.
+ * An assignment evaluates an expression and then stores the value. A send evaluates each field
+ * and then appends the message, and so on. In between, values are in the action's temporaries,
+ * each of which is assigned once. For models with instances, see instance_steps.h.
  */
 #ifndef CAIRN_IR_VALUES_SMALL_STEPS_H
 #define CAIRN_IR_VALUES_SMALL_STEPS_H
@@ -11,21 +11,20 @@
 #include "ir/ir.h"
 
 enum small_step_kind {
-  SMALL_WORK_OUT, /* temporary = expr, cut to the type (NULL: as it is) */
-  SMALL_STORE,    /* expr, a VARIABLE or ELEMENT, = the temporary, cut to its type */
-  SMALL_MOVE,     /* the process is at edge->to */
+  SMALL_WORK_OUT, /* temporary = expr, truncated to `type` unless that is NULL */
+  SMALL_STORE,    /* expr (a variable or element) = temporary, truncated to its type */
+  SMALL_MOVE,     /* the process moves to edge->to */
   SMALL_PUT,      /* n temporaries become the last message of the channel */
   SMALL_TAKE,     /* the first message of the channel goes to n temporaries */
-  /* Of models with instances only: */
-  SMALL_OPERATE, /* n temporaries are sent by the operation, or those that are received get
-                  * what they are stored with */
-  SMALL_RUN,     /* a process begins, with n temporaries as its arguments; its number goes to
-                  * the next temporary */
-  SMALL_END,     /* the process, which is the youngest, is gone */
-  SMALL_BIRTH,   /* for analyses: the process may begin, with n temporaries as its arguments */
-  /* Of whole events (paths.c): */
-  SMALL_ASK, /* expr holds, else there is no such event */
-  SMALL_SAME /* and here that it is the temporary */
+  /* Only in models with instances: */
+  SMALL_OPERATE, /* `operation` sends n temporaries, or receives into them */
+  /* starts a process with n temporaries as arguments; its number goes to the next temporary */
+  SMALL_RUN,
+  SMALL_END,   /* the process, which is the youngest, terminates */
+  SMALL_BIRTH, /* for analyses: `process` may start, with n temporaries as arguments */
+  /* Only in whole events (ir/backward/paths.c): */
+  SMALL_ASK, /* the event exists only if expr holds */
+  SMALL_SAME /* the event exists only if expr equals the temporary */
 };
 
 struct small_step {
@@ -38,39 +37,39 @@ struct small_step {
   const struct ir_channel *channel;
   const struct ir_operation *operation;
   const struct ir_effect *run;
-  uint32_t number; /* of who begins or ends */
-  bool is_shared;  /* what it stores to does not go by where its process is */
-  bool is_unseen;  /* its value takes more than the row */
+  uint32_t number; /* of the process that starts or terminates */
+  bool is_shared;  /* the target's values must not be tracked per location */
+  bool is_unseen;  /* the slots do not determine its value, or which instance starts */
 };
 
 struct small_steps {
   uint32_t n, capacity, n_temporaries;
   struct small_step *at;
-  uint32_t size; /* of its expressions: nodes */
-  bool more;     /* it does what no small step says */
-  bool may_fail; /* some expression in it may be a model error */
+  uint32_t size; /* the number of nodes in its expressions */
+  bool more;     /* the action also does something that no step describes */
+  bool may_fail; /* one of its expressions may cause a model error */
 };
 
-/* For those who make such lists. */
+/* Builds a list of steps. */
 struct making {
   struct arena *arena;
   struct small_steps steps;
 };
 
 struct small_step *making_add(struct making *, enum small_step_kind);
-/* So many new ones: the first of them. */
+/* Allocates n temporaries and returns the first. */
 uint32_t making_temporaries(struct making *, uint32_t n);
 struct small_step *making_work_out(struct making *, const struct ir_expr *,
                                    const struct ir_type *, uint32_t temporary);
 void making_store(struct making *, const struct ir_expr *target, uint32_t temporary);
 
-/* Of an action that is no common step. */
+/* The steps of an action, which must not be the common step of a synchronous system. */
 struct small_steps small_steps_of(const struct ir_model *, const struct ir_action *);
 
-/* The most temporaries that any of n actions has; 1 at least. */
+/* The largest number of temporaries among n lists, and at least 1. */
 uint32_t small_steps_most_temporaries(const struct small_steps *, uint32_t n);
 
-/* Whether working it out may be a model error, as far as types tell. */
+/* True if evaluating the expression may cause a model error, judging by types alone. */
 bool small_steps_may_fail(const struct ir_expr *);
 
 #endif

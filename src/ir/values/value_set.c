@@ -1,9 +1,9 @@
-/* value_set.c - sets of values: exact for few, an interval for many. */
+/* value_set.c - sets of integers: exact for small values, an interval for the rest. */
 #include "ir/values/value_set.h"
 
 #include "base/bits.h"
 
-/* So many pairs of operands are worked out one by one. */
+/* Up to this many pairs of operands are evaluated one by one; beyond it, intervals are used. */
 #define VALUES_PAIRS 4096u
 
 enum { VALUES_LAST = VALUES_FIRST + VALUES_BITS - 1 };
@@ -16,7 +16,7 @@ struct values values_none(void) {
   return (struct values){.low = 1, .high = 0};
 }
 
-/* The lowest n bits of a word, of which n may be any number. */
+/* A mask of the lowest n bits; n is clamped to 0..64. */
 static uint64_t lowest(int64_t n) {
   return n <= 0 ? 0 : bits_lowest(n < 64 ? (uint32_t)n : 64);
 }
@@ -86,7 +86,7 @@ bool values_next(const struct values *s, int64_t *at) {
   return v <= s->high;
 }
 
-/* The bounds follow from the bits where the outermost values have one. */
+/* Moves `low` and `high` inwards to the outermost members. */
 static void tighten(struct values *s) {
   int64_t first = (int64_t)s->low - 1;
   if (values_is_none(s))
@@ -165,11 +165,7 @@ int32_t values_cut_one(int32_t v, const struct ir_type *type) {
   return type == NULL ? v : ir_cut(v, type->bits, type->is_signed);
 }
 
-/* ---- operators ---------------------------------------------------------------------------
- *
- * Sums, cuts and conditions are done on words of bits, not value by value: that halved the
- * analysis of models with much arithmetic.
- */
+/* ---- operators ---- */
 
 static void add_one(struct values *s, int32_t v) {
   if (values_is_none(s)) {
@@ -182,9 +178,10 @@ static void add_one(struct values *s, int32_t v) {
     bits_set(s->bit, (uint64_t)(v - VALUES_FIRST));
 }
 
-/* Word w of bits that lie `by` higher. */
+/* Word w of the bit set shifted up by `by`. Sums and truncations work on whole words, not value
+ * by value, which halves the analysis time for models with much arithmetic. */
 static uint64_t moved_word(const uint64_t *bit, int64_t w, int64_t by) {
-  const int64_t from = 64 * w - by; /* where its lowest bit was */
+  const int64_t from = 64 * w - by; /* the old position of its lowest bit */
   const int64_t first = from >= 0 ? from / 64 : (from - 63) / 64;
   const uint32_t rest = (uint32_t)(from - 64 * first);
   uint64_t word = first >= 0 && first < VALUES_WORDS ? bit[first] >> rest : 0;
@@ -193,7 +190,7 @@ static uint64_t moved_word(const uint64_t *bit, int64_t w, int64_t by) {
   return word;
 }
 
-/* Each value plus `by`; there are some, and none is too large then. */
+/* Adds `by` to every member. The set must not be empty, and no sum may overflow. */
 static struct values moved(const struct values *s, int64_t by) {
   struct values to = {.low = (int32_t)(s->low + by), .high = (int32_t)(s->high + by)};
   if (by == 0)
@@ -261,7 +258,7 @@ static bool may_be_other(const struct values *s) {
   return s->low != 0 || s->high != 0;
 }
 
-/* Whether a condition may hold. */
+/* True if the comparison or logical operator may yield true. */
 static bool may_hold(enum ir_expr_kind kind, const struct values *a, const struct values *b) {
   struct values both;
   switch (kind) {
@@ -287,7 +284,7 @@ static bool may_hold(enum ir_expr_kind kind, const struct values *a, const struc
   }
 }
 
-/* Whether it may not. */
+/* True if it may yield false. */
 static bool may_fail(enum ir_expr_kind kind, const struct values *a, const struct values *b) {
   switch (kind) {
   case IR_LT:
@@ -311,8 +308,8 @@ static bool may_fail(enum ir_expr_kind kind, const struct values *a, const struc
   }
 }
 
-/* a + b, or a - b: one of them is moved by each value of the other one. False: some may be too
- * large. */
+/* Computes a + b or a - b by shifting one set by each member of the other. Returns false if a
+ * result may overflow. */
 static bool sums(enum ir_expr_kind kind, const struct values *a, const struct values *b,
                  struct values *all) {
   const bool is_turned = kind == IR_ADD && values_count(a) < values_count(b);
@@ -347,7 +344,7 @@ static struct values by_pairs(enum ir_expr_kind kind, const struct values *a,
 
 struct values values_of_operator(enum ir_expr_kind kind, const struct values *a,
                                  const struct values *b) {
-  /* The second operand is not looked at where the first one decides. */
+  /* With short-circuit evaluation there can be a result even if an operand has none. */
   if (kind == IR_AND || kind == IR_OR || kind == IR_IMPLY)
     if (values_is_none(b) || values_is_none(a))
       return values_between(0, 1);
