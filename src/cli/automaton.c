@@ -1,7 +1,7 @@
-/* automaton.c - `cairn automaton`: the Büchi automaton of a formula, or one from a file.
+/* automaton.c - `cairn automaton`: prints the Büchi automaton of a formula, or one from a file.
  *
- * Without a model the expressions of the formula are not read, and equal texts are the same.
- * What ends in .hoa is the name of a file in the Hanoi omega-automata format instead.
+ * There is no model, so the formula's expressions are not parsed; equal texts count as one
+ * proposition. The operand may instead name a file in the Hanoi Omega-Automata (HOA) format.
  */
 #include "cli/command.h"
 #include "driver/load/loader.h"
@@ -38,7 +38,8 @@ static struct translate_options how(const struct options *o) {
   return how;
 }
 
-/* Looks for stutter invariance only where the formula does not show it. */
+/* True if the formula is stutter-invariant. Unless its syntax shows that, the test needs the
+ * automaton of its negation. */
 static bool is_invariant(struct work *w, const struct ltl_node *root) {
   struct translate_options other = w->how;
   const char *why;
@@ -111,7 +112,8 @@ static bool from_file(struct work *w) {
   return true;
 }
 
-/* By its extension, or by its first line. The name of any other file stays a formula. */
+/* True if the operand names a HOA file, judged by extension or content. The name of any other
+ * file is read as a formula, with a warning. */
 static bool names_automaton(struct work *w) {
   const char *word = w->o->operand[0], *why = NULL;
   struct stat info;

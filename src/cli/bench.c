@@ -1,4 +1,4 @@
-/* bench.c - `cairn bench`: measure a suite of models and methods, and show the figures. */
+/* bench.c - `cairn bench`: runs a suite of models and methods, and shows the results. */
 #include "cli/command.h"
 #include "driver/load/loader.h"
 #include "driver/output/target.h"
@@ -21,12 +21,12 @@ struct bench {
   struct arena *arena;
   struct suite *suite;
   struct plan *plan;
-  const char *results;  /* the file */
+  const char *results;  /* path of the results file */
   const char *baseline; /* NULL: none */
   uint32_t repeat;
 };
 
-/* The folder of a file, absolute. */
+/* The absolute path of a file's directory. */
 static const char *folder_of(struct arena *arena, const char *path) {
   const char *slash = strrchr(path, '/');
   const char *folder = strcmp(path, "-") == 0 || slash == NULL ? "."
@@ -40,7 +40,7 @@ static const char *folder_of(struct arena *arena, const char *path) {
   return copy;
 }
 
-/* The suite's base name with another ending, in the current folder. */
+/* The suite's base name with the extension .jsonl, in the current directory. */
 static const char *default_results(struct arena *arena, const char *suite) {
   const char *base = strcmp(suite, "-") == 0 ? "suite" : source_base_name(suite);
   const char *dot = strrchr(base, '.');
@@ -64,7 +64,7 @@ static bool has_run(const struct bench *b, const char *name) {
   return false;
 }
 
-/* Reads the suite and makes its rows: 0, or the exit status. */
+/* Reads the suite and makes its rows. Returns 0, or the exit status. */
 static int prepare(struct bench *b) {
   const char *path = b->o->operand[0], *why = NULL, **only;
   uint32_t cursor = 0, n_only = 0;
@@ -103,7 +103,7 @@ static int prepare(struct bench *b) {
   return b->baseline == NULL || has_run(b, b->baseline) ? 0 : 2;
 }
 
-/* Whether a file that the bench writes is a model of a row. */
+/* True if `path` is the model of some row. */
 static bool is_model(const struct bench *b, const char *path) {
   for (uint32_t i = 0; i < b->plan->rows.n; i++)
     if (source_same_file(path, b->plan->rows.at[i].model))
@@ -111,13 +111,14 @@ static bool is_model(const struct bench *b, const char *path) {
   return false;
 }
 
-/* Whether a results file holds something else: no line of it is a result. */
+/* True if the results file has lines, but none of them is a result. */
 static bool holds_no_results(const struct bench *b) {
   const struct results *results = results_read(b->arena, b->results, false);
   return results != NULL && results->runs.n == 0 && results->damaged > 0;
 }
 
-/* No file of the user's is lost: neither what is read, nor what something else wrote. */
+/* Refuses outputs that would overwrite an input or an unrelated file. Returns 0, or the exit
+ * status. */
 static int check_targets(const struct bench *b) {
   const struct option_value *v = b->o->value;
   const struct target target[] = {

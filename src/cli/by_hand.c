@@ -1,6 +1,6 @@
 /* by_hand.c - `cairn sim --interactive`: the user chooses each event.
  *
- * The states of the run are kept on a stack, so that a step can be taken back.
+ * The states of the run are kept on a stack, so that steps can be undone.
  */
 #include "cli/sim.h"
 
@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* More events than this are not listed, though their numbers are taken. */
+/* Further events are not listed, but can still be chosen by number. */
 #define HAND_LISTED 100u
 
 enum hand_answer { HAND_EVENT, HAND_UNDO, HAND_QUIT };
@@ -30,7 +30,7 @@ static void list_events(struct sim *s) {
     sim_say_end(s);
 }
 
-/* ---- what is before ---- */
+/* ---- predecessors ---- */
 
 static void say_before(struct sim *s, const struct list *list,
                        const struct before_numbers *numbers, enum before_kind kind) {
@@ -50,8 +50,8 @@ static void say_before(struct sim *s, const struct list *list,
     puts("       …");
 }
 
-/* How many events lead to the last state, from how many, and the first of them, with what is
- * different where they come from. */
+/* Counts the events that lead to the current state and their source states, and lists the first
+ * ones. */
 static void list_before(struct sim *s) {
   struct list list;
   struct before_numbers numbers;
@@ -64,7 +64,7 @@ static void list_before(struct sim *s) {
   }
   if (!list_open(&list, s->ts->shape, HAND_LISTED, s->loaded.budget))
     return;
-  /* One int of Promela that was overwritten is too much for the list of all. */
+  /* Overwriting a single Promela int already gives too many predecessors to list them all. */
   const bool all =
       before_count(&list, s->ts, state, length, BEFORE_ALL, &numbers) == BEFORE_TOLD;
   const enum before_kind kind = all ? BEFORE_ALL : BEFORE_COUNTED;
@@ -78,7 +78,7 @@ static void list_before(struct sim *s) {
   list_free(&list);
 }
 
-/* ---- asking ---- */
+/* ---- the prompt ---- */
 
 static void help(uint32_t n) {
   if (n > 0)
@@ -91,7 +91,7 @@ static void help(uint32_t n) {
        "  q         end the run; so does the end of the input");
 }
 
-/* A line of input; what does not fit is dropped. False at the end. */
+/* Reads a line and drops what does not fit. False at the end of the input. */
 static bool read_line(char *line, int size) {
   if (fgets(line, size, stdin) == NULL)
     return false;
@@ -105,14 +105,14 @@ static bool read_line(char *line, int size) {
   return true;
 }
 
-/* The word on a line without blanks around it. */
+/* The first word on the line. */
 static char *trim(char *line) {
   line += strspn(line, " \t\r");
   line[strcspn(line, " \t\r")] = '\0';
   return line;
 }
 
-/* What only shows something. False: the word is none of these. */
+/* Executes a command that only displays something. False if the word is not one. */
 static bool show(struct sim *s, const char *word) {
   if (strcmp(word, "s") == 0)
     steps_state(&s->steps, sim_state(s, s->n - 1), true);
@@ -157,7 +157,7 @@ static enum hand_answer ask(struct sim *s, uint32_t *event) {
   return HAND_QUIT;
 }
 
-/* What was found in a step that is no part of the run any more. */
+/* Discards the event and any error of a step that is no longer part of the run. */
 static void forget_later(struct sim *s) {
   s->n_events -= s->keeps_events;
   if (s->error_step > s->taken)

@@ -1,7 +1,7 @@
-/* check.c - `cairn check`: one run, and what is printed and written of it.
+/* check.c - `cairn check`: runs one verification and reports it.
  *
- * Every path out of here says what the outcome is: as text, as JSON if asked, and as the exit
- * status.
+ * Every path through this file reports the outcome as text, as JSON if requested, and as the
+ * exit status.
  */
 #include "cli/command.h"
 #include "cli/launched.h"
@@ -19,7 +19,8 @@
 void command_check_refused(const struct options *o) {
   const char *path = o->value[OPTION_JSON].text;
   struct outfile out;
-  /* What the model would have read is not known: --force does not count. */
+  /* --force is ignored: the files that the model includes are unknown, and this could be
+   * one. */
   const struct target target = {OPTION_JSON, path, &outfile_json, false};
   char why[TARGET_SENTENCE];
   bool overwrites =
@@ -38,7 +39,7 @@ void command_check_refused(const struct options *o) {
     outfile_commit(&out);
 }
 
-/* Closes the driver, and returns the exit status. */
+/* Prints and writes the reports, closes the driver, and returns the exit status. */
 static int report(const struct options *o, struct driver *d) {
   if (d == NULL)
     return fail_with(3, "out of memory");

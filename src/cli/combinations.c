@@ -1,11 +1,14 @@
-/* combinations.c - `cairn --combinations`: which methods go together, as a page of Markdown.
+/* combinations.c - `cairn --combinations`: which methods can be combined, as Markdown.
  *
- * Nothing here knows a method or a rule. Every value of every seam is combined with every value
- * of all others, as words of a command line; the same code judges them that judges the user's.
- * Two values go together if some combination with both is allowed; if none is, the reasons are
- * those rules that are the only one broken by some combination, or where there is no such rule
- * those that all combinations break. What no pair explains would be counted by itself.
- * tools/combinations.py condenses the output into docs/reference/combinations.md.
+ * This file knows no method and no rule. It builds a command line for every combination of one
+ * value per dimension (order, store and so on), and passes it to the code that checks the
+ * user's.
+ *
+ * Two values are compatible if some allowed combination has both. Otherwise the reasons given
+ * are the rules that are the only one broken by some combination with the pair or, if there is
+ * none, the rules that all of them break. Refused combinations that no pair explains are
+ * counted separately. tools/combinations.py condenses the output into
+ * docs/reference/combinations.md.
  */
 #include "cli/combinations.h"
 
@@ -15,13 +18,13 @@
 #include <string.h>
 
 #define SEAMS      6u
-#define MOST       16u /* values of a seam */
+#define MOST       16u /* values per dimension */
 #define MOST_WORDS 24u
 
 struct seam {
   enum option option;
   const char *title;
-  const char *none; /* the value that leaves the option out, or NULL */
+  const char *none; /* the name of the value that omits the option, or NULL */
 };
 
 static const struct seam seams[SEAMS] = {
@@ -33,7 +36,7 @@ static const struct seam seams[SEAMS] = {
     {OPTION_PROPERTY, "property", "assertions, invariants"}};
 
 struct value {
-  const char *name;  /* for people */
+  const char *name;  /* as displayed */
   const char *words; /* for the command line; "": none */
 };
 
@@ -41,8 +44,10 @@ struct table {
   struct arena *arena;
   struct value value[SEAMS][MOST];
   uint32_t n[SEAMS];
-  rules_set reasons[SEAMS][MOST][SEAMS][MOST]; /* bit per rule: alone is broken somewhere */
-  rules_set spared[SEAMS][MOST][SEAMS][MOST];  /* the same: is not broken somewhere */
+  /* for each pair of values: the rules that are the only one broken by some combination */
+  rules_set reasons[SEAMS][MOST][SEAMS][MOST];
+  /* the rules that some combination with the pair satisfies */
+  rules_set spared[SEAMS][MOST][SEAMS][MOST];
   bool allowed[SEAMS][MOST][SEAMS][MOST];
   uint64_t n_all, n_allowed, n_unexplained;
 };
@@ -69,13 +74,13 @@ static void add_values(struct table *t, uint32_t seam) {
   for (const char *c = e->argument; *c != '\0';) {
     size_t n = strcspn(c, "|");
     const char *name = arena_text(t->arena, c, n);
-    if (strcmp(name, "auto") != 0) /* it is one of the others, as the rest allows */
+    if (strcmp(name, "auto") != 0) /* auto only picks one of the other values */
       add_value(t, seam, name, arena_printf(t->arena, "--%s %s", e->name, name));
     c += n + (c[n] == '|');
   }
 }
 
-/* ---- trying all ---- */
+/* ---- trying every combination ---- */
 
 static void judge_words(struct arena *arena, const char *words, struct methods_judged *judged) {
   char *argv[MOST_WORDS + 1] = {(char *)(uintptr_t) "cairn", (char *)(uintptr_t) "check"};
@@ -87,7 +92,7 @@ static void judge_words(struct arena *arena, const char *words, struct methods_j
   methods_judge(arena, argc, argv, judged);
 }
 
-/* Calls `each` for every choice of a value from each seam. */
+/* Calls `each` for every choice of one value per dimension. */
 static void for_all(struct table *t, void (*each)(struct table *, const uint32_t *choice)) {
   uint32_t choice[SEAMS] = {0};
   for (;;) {
@@ -124,7 +129,7 @@ static void try_choice(struct table *t, const uint32_t *choice) {
     }
 }
 
-/* Whether a choice is refused although every two of its values go together. */
+/* Counts a choice that is refused although all pairs of its values are compatible. */
 static void count_unexplained(struct table *t, const uint32_t *choice) {
   bool pairs = true;
   for (uint32_t a = 0; a < SEAMS; a++)

@@ -1,10 +1,10 @@
-/* combinations.h - which methods go together, found by trying every combination. */
+/* combinations.h - which methods can be combined, found by trying every combination. */
 #ifndef CAIRN_CLI_COMBINATIONS_H
 #define CAIRN_CLI_COMBINATIONS_H
 
 #include <stdio.h>
 
-/* Prints the page; the exit status. */
+/* Prints the page and returns the exit status. */
 int combinations_print(FILE *);
 
 #endif

@@ -6,16 +6,16 @@
 #include "options/options.h"
 
 int command_check(const struct options *);
-/* For a command line of `check` that has a mistake: writes the JSON object that it asks
- * for, if that much of it was understood. Prints nothing. */
+/* For an invalid command line of `check`: writes the JSON report, if a usable --json option was
+ * parsed. Prints no message. */
 void command_check_refused(const struct options *);
-/* The same with --mpi, in rank 0; the command line may have a mistake. */
+/* `check` with --mpi, in rank 0. The command line may be invalid. */
 struct launched;
 int command_check_launched(const struct launched *);
 int command_sim(const struct options *);
 int command_trail(const struct options *);
-/* The same, but the caller shows the confirmed run; false from `show` is a failure that it has
- * reported through the loader. */
+/* Like command_trail(), but `show` displays the confirmed run. If it returns false, it must
+ * have reported the failure through the loader. */
 struct shown;
 int command_trail_with(const struct options *, bool (*show)(const struct shown *),
                        void *context);

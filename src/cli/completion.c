@@ -1,7 +1,7 @@
-/* completion.c - completion scripts for shells, from the table of options.
+/* completion.c - shell completion scripts, generated from the table of options.
  *
- * Each knows the commands, the options of each, and the values of those that take a name of a
- * list. Where an option takes a file, files are offered.
+ * Each script completes commands, their options, and values that come from a list. It offers
+ * file names for options that take text.
  */
 #include "cli/command.h"
 #include "cli/help.h"
@@ -13,7 +13,7 @@ static bool takes(enum command command, uint32_t option) {
   return options_entry((enum option)option)->commands >> command & 1;
 }
 
-/* The values of an option, each with `before` in front; false: it has no list of them. */
+/* Prints an option's values, joined by `separator`. False if it has no list of values. */
 static bool put_values(uint32_t option, const char *before, FILE *out) {
   const struct option_entry *e = options_entry((enum option)option);
   struct seams_value v;
@@ -97,7 +97,7 @@ static void bash(FILE *out) {
 
 /* ---- zsh ---- */
 
-/* Text within single quotes, where brackets and colons mean something to the shell. */
+/* Escapes text for a single-quoted option spec, in which brackets and colons are special. */
 static void zsh_text(const char *text, FILE *out) {
   for (; *text != '\0'; text++)
     if (*text == '\'')

@@ -15,7 +15,7 @@ bool expand_open(struct expand *e, const struct ts *ts, struct budget *budget) {
   return e->batch.edge != NULL && e->batch.rows != NULL;
 }
 
-/* Doubles a block in place of *block. */
+/* Doubles the size of *block. */
 static bool grow_block(struct expand *e, void **block, size_t *bytes) {
   void *new = budget_realloc(e->budget, BUDGET_OTHER, *block, *bytes, 2 * *bytes);
   if (new == NULL)

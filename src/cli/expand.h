@@ -1,5 +1,5 @@
-/* expand.h - all successors of one state at once, for commands that look at
- * states one by one. */
+/* expand.h - all successors of one state in a single batch, which grows as needed. For commands
+ * that examine states one at a time. */
 #ifndef CAIRN_CLI_EXPAND_H
 #define CAIRN_CLI_EXPAND_H
 
@@ -13,7 +13,7 @@ struct expand {
   size_t edge_bytes, row_bytes;
 };
 
-/* False if the budget is exhausted. */
+/* Both return false if the budget is exhausted. */
 bool expand_open(struct expand *, const struct ts *, struct budget *);
 bool expand_state(struct expand *, const uint8_t *state, uint32_t length);
 void expand_close(struct expand *);

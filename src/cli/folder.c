@@ -1,7 +1,7 @@
-/* folder.c - the models in a folder, and in the folders in it.
+/* folder.c - finds the models in a directory and its subdirectories.
  *
- * A file is a model if its name ends as those of a language do. Files in C and shared objects
- * are left out: few of them are models, and to check one is to run it.
+ * Models are recognised by their extension. C files and shared objects are skipped: few of them
+ * are models, and checking one means running it.
  */
 #include "cli/several.h"
 
@@ -22,7 +22,8 @@ static int by_name(const void *a, const void *b) {
   return strcmp(*(const char *const *)a, *(const char *const *)b);
 }
 
-/* Names in the folder, sorted, so that a table is the same each time. False, and errno. */
+/* Reads the names in a directory, sorted so that the report is reproducible. False, with errno
+ * set, on failure. */
 static bool read_names(struct arena *arena, const char *folder, struct several_paths *names) {
   DIR *open = opendir(folder);
   if (open == NULL)

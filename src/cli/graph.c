@@ -1,8 +1,8 @@
 /* graph.c - `cairn graph`: the state space, or a part of it, in the format of another tool.
  *
- * States are found and numbered breadth-first. Those that are to be shown are chosen and
- * counted before anything is written, for a picture that is too large is refused, and AUT
- * begins with the numbers; then states and edges are written by number.
+ * States are found and numbered breadth-first. Those to be shown are selected and counted
+ * before anything is written, because a picture that is too large is refused and AUT begins
+ * with the counts. States and edges are then written in the order of their numbers.
  */
 #include "cli/command.h"
 #include "cli/expand.h"
@@ -22,10 +22,10 @@
 #include <errno.h>
 #include <string.h>
 
-/* Without --max-states, a picture of more states gets a warning, or is refused. */
+/* Without --max-states, larger pictures get a warning, or are refused, respectively. */
 #define GRAPH_READABLE   100u
 #define GRAPH_DOT_STATES 1000u
-/* Events from the state of --around, where --depth does not say. */
+/* The default of --depth with --around. */
 #define GRAPH_NEAR       2u
 
 struct explore {
@@ -38,17 +38,19 @@ struct explore {
   struct store_work *work;
   struct hash *hash;
   struct expand expand;
-  struct ts *product;        /* of the model and a claim, or NULL */
-  uint8_t *row;              /* the state that is looked at */
-  uint64_t limit;            /* states that may be shown */
-  bool has_depth, is_around; /* the options are given; neither: all states are shown */
+  struct ts *product; /* of the model and a claim, or NULL */
+  uint8_t *row;       /* the state being expanded */
+  uint64_t limit;     /* states that may be shown */
+  /* --depth and --around were given; with neither, all states are shown */
+  bool has_depth, is_around;
   uint64_t depth, around;
-  uint64_t n_found;          /* states that have a number; they are numbered level by level */
-  uint64_t level, level_end; /* of the state that is expanded; the next level's first number */
-  uint64_t readable_depth, n_readable; /* the most levels within GRAPH_READABLE states */
-  uint64_t n_first;    /* without --around: that many are shown, the first ones */
-  uint32_t *distance;  /* [state]: else, from the state of --around */
-  uint64_t n_measured; /* of that array */
+  uint64_t n_found;          /* states numbered so far, level by level */
+  uint64_t level, level_end; /* the level being expanded; the first number of the next one */
+  /* the greatest depth with at most GRAPH_READABLE states, and their number */
+  uint64_t readable_depth, n_readable;
+  uint64_t n_first;    /* without --around: the states below this number are shown */
+  uint32_t *distance;  /* with --around: each state's distance from the centre */
+  uint64_t n_measured; /* length of `distance` */
 };
 
 static bool out_of_memory(struct explore *e) {
@@ -64,7 +66,7 @@ static bool id_of(struct explore *e, uint32_t i, uint64_t *id) {
   const struct ts_batch *batch = &e->expand.batch;
   uint64_t hash = hash_of(e, expand_row(&e->expand, i), batch->edge[i].length);
   uint8_t answer;
-  /* The store fills arrays by row: these are arrays of one, moved to row 0. */
+  /* The store takes a batch, so this makes a batch of row i alone. */
   struct rows one = {.batch = *batch, .hash = &hash, .ref = id, .answer = &answer};
   one.batch.edge += i;
   one.batch.rows += i * batch->stride;
@@ -80,7 +82,7 @@ static bool is_picture(const struct explore *e) {
   return e->o->value[OPTION_FORMAT].number == OPTIONS_DOT;
 }
 
-/* The advice is to show what is near the beginning, as far as that can be read. */
+/* Fails because there are too many states, and suggests how to show a readable part. */
 static bool too_many(struct explore *e) {
   struct number most = number_grouped(e->limit);
   char part[120] = "";
@@ -136,7 +138,7 @@ static bool shows_all(const struct explore *e) {
   return !e->has_depth && !e->is_around;
 }
 
-/* Numbers the successors of a state. Where all are shown, so are its edges. */
+/* Numbers the successors of a state. Also counts its edges if all states are shown. */
 static bool find_next(struct explore *e, uint64_t from) {
   uint64_t id;
   uint32_t length;
@@ -152,7 +154,8 @@ static bool find_next(struct explore *e, uint64_t from) {
   return true;
 }
 
-/* With --depth up to one level more than is shown, for the edges that lead there. */
+/* Numbers the states breadth-first. With --depth it goes one level further than is shown, for
+ * the edges that lead there. */
 static bool find_states(struct explore *e) {
   uint64_t id, from = 0;
   for (uint32_t i = 0; i < e->graph.ts->shape->n_initial; i++)
@@ -185,7 +188,8 @@ static bool is_shown(const struct explore *e, uint64_t id) {
   return e->is_around ? id < e->n_measured && e->distance[id] <= e->depth : id < e->n_first;
 }
 
-/* One event further from the states at a distance, forward and back. */
+/* Extends the neighbourhood over the edges of `from`, in either direction: a state next to one
+ * at `distance` gets distance + 1. */
 static bool widen(struct explore *e, uint64_t from, uint32_t distance) {
   uint64_t id;
   uint32_t length;
@@ -218,7 +222,7 @@ static bool measure(struct explore *e) {
   return true;
 }
 
-/* What is written has to be counted before. */
+/* Counts the edges of a state that will be written. */
 static bool count_edges(struct explore *e, uint64_t from) {
   uint64_t id;
   uint32_t length;
@@ -259,7 +263,8 @@ static bool choose_states(struct explore *e) {
   return true;
 }
 
-/* The id of the successor by the event; false: there is none, or memory ran out. */
+/* Replaces *id by its successor under the event. False if memory ran out or the user
+ * interrupted. */
 static bool follow(struct explore *e, struct ts_event event, uint64_t *id) {
   uint32_t length;
   if (!expand_id(e, *id, &length))
@@ -269,10 +274,10 @@ static bool follow(struct explore *e, struct ts_event event, uint64_t *id) {
     if (edge->event.action == event.action && edge->event.choice == event.choice)
       return edge->kind == TS_MODEL_ERROR || id_of(e, i, id);
   }
-  return true; /* a replayed trail has it */
+  return true; /* not reached: the trail was replayed, so the event is enabled */
 }
 
-/* A run that the claim accepts will be red. */
+/* Searches for a run that the claim accepts, and marks its edges to be drawn in red. */
 static bool mark_run(struct explore *e) {
   struct search_result result;
   uint64_t id;
@@ -294,8 +299,8 @@ static bool mark_run(struct explore *e) {
   return fine;
 }
 
-/* A state and its edges; whether some of them lead out of the part is known before they are
- * written. */
+/* Writes a state and its edges. The state comes first, so a first pass finds out whether any
+ * edge leaves the part that is shown. */
 static bool write_state(struct explore *e, const struct graph_format *format, uint64_t from) {
   const struct graph *g = &e->graph;
   uint64_t id;
@@ -359,7 +364,7 @@ static bool write_file(struct explore *e) {
     outfile_abandon(&out);
     return false;
   }
-  /* Standard output is flushed and looked at by main(). */
+  /* main() flushes standard output and checks it for errors. */
   if (out.file != stdout && !outfile_commit(&out))
     return loaded_fail(&e->loaded, 3, "%s: %s", path, strerror(errno));
   return true;

@@ -1,7 +1,7 @@
-/* help.c - what the table of options says to people and to shells.
+/* help.c - help texts and the manual page (in troff), all printed from options.def.
  *
- * One screen of 24 lines and 80 columns per command, or all options and the names that they
- * take; a manual page in troff. All of it is printed from options.def.
+ * A command's short help fits a screen of 24 lines and 80 columns. The long help lists all
+ * options and the methods that they take.
  */
 #include "cli/help.h"
 #include "options/method_names.h"
@@ -11,7 +11,7 @@
 #include <string.h>
 
 #define HELP_COLUMN   31
-#define HELP_WIDTH    79 /* where there is no terminal, or a wide one */
+#define HELP_WIDTH    79 /* unless the terminal is narrower */
 #define NAMES_COLUMN  24
 #define VALUES_COLUMN 16
 #define HELP_NAMES    400
@@ -26,8 +26,8 @@ static bool takes(enum command command, uint32_t option) {
   return options_entry((enum option)option)->commands >> command & 1;
 }
 
-/* "  -o, --output FILE", padded to the column of the help texts. Choices that do not fit in
-   front of it are left to the man page. */
+/* Prints "  -o, --output FILE", padded to the column of the descriptions. An argument that does
+ * not fit becomes "WHAT". */
 static void help_left(const struct option_entry *e, FILE *out) {
   int n = e->letter != '\0' ? fprintf(out, "  -%c, --%s", e->letter, e->name)
                             : fprintf(out, "  --%s", e->name);
@@ -38,7 +38,7 @@ static void help_left(const struct option_entry *e, FILE *out) {
   fprintf(out, "%*s", n < HELP_COLUMN ? HELP_COLUMN - n : 1, "");
 }
 
-/* Whether the command has more options than fit; then rare ones are only named. */
+/* True if the command has more options than fit; rare ones are then listed by name only. */
 static bool is_crowded(enum command command) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < OPTIONS; i++)
@@ -76,7 +76,7 @@ static void help_options(enum command command, bool all, FILE *out) {
     help_rare(command, out);
 }
 
-/* Words, from the column on at which the line is; further lines begin at `left`. */
+/* Prints wrapped text from *column on. Further lines are indented by `left`. */
 static void help_wrapped(const char *text, int left, int *column, FILE *out) {
   const int width = width_for(out);
   while (*text != '\0') {
@@ -90,7 +90,7 @@ static void help_wrapped(const char *text, int left, int *column, FILE *out) {
   }
 }
 
-/* The names of methods that options take; --store help and its like say what each is. */
+/* Lists the methods of each option. `--store help` and the like describe them. */
 static void help_values(enum command command, FILE *out) {
   char names[HELP_NAMES], left[HELP_NAMES];
   for (uint32_t i = 0; i < OPTIONS; i++) {
@@ -152,8 +152,7 @@ void options_help_names(enum option option, FILE *out) {
 
 /* ---- manual page ---- */
 
-/* Text for troff: hyphens and backslashes escaped, no line may begin with a dot
- * or a quote. */
+/* Escapes text for troff: hyphens, backslashes, and a leading dot or quote. */
 static void man_text(const char *text, FILE *out) {
   for (const char *c = text; *c != '\0'; c++) {
     if (*c == '-')

@@ -5,7 +5,7 @@
 
 #include "options/options.h"
 
-/* `all`: with rare options, and the names of methods. */
+/* With `all`, also describes the rare options and lists the names of methods. */
 void options_help(enum command, bool all, FILE *);
 void options_help_names(enum option, FILE *);
 void options_man(FILE *, const char *version);

@@ -1,7 +1,7 @@
-/* info.c - `cairn info`: what a model consists of.
+/* info.c - `cairn info`: a model's processes, variables, layout and actions.
  *
- * Nothing is compiled: layout, actions and their read and write sets come from
- * the checked model. The text and the JSON object show the same facts.
+ * Nothing is compiled: the layout, the actions and their read and write sets come from the IR.
+ * The text and the JSON object show the same facts.
  */
 #include "cli/command.h"
 #include "cli/set_names.h"
@@ -18,15 +18,16 @@
 struct facts {
   const struct options *o;
   struct loaded loaded;
-  const struct ir_model *model; /* of no language of IR: one without anything in it */
+  const struct ir_model *model; /* an empty model if the language does not use the IR */
   const struct ts_shape *shape;
-  struct ts_shape *laid_out; /* the same; NULL: of no language of IR */
+  struct ts_shape *laid_out; /* `shape`, writable; NULL if the language does not use the IR */
   const struct ir_actions *actions;
   uint64_t packed_bits;
   struct undone undone;
 };
 
-/* Frames of several templates may overlap: a bit is counted once. */
+/* Counts the bits of a packed state. Frames of different proctypes may overlap, so each bit is
+ * counted once. */
 static void count_bits(struct facts *f) {
   const struct ts_shape *shape = f->shape;
   uint8_t *used = arena_alloc(f->loaded.arena, shape->max_bytes + 8u);
@@ -115,7 +116,7 @@ static void print_channels(const struct ir_model *model) {
   }
 }
 
-/* Elements of an array follow each other, of other variables there is one. */
+/* The bytes of all of a variable's slots. */
 static uint32_t variable_bytes(const struct ts_shape *shape, const struct ts_variable *v) {
   uint32_t bytes = 0;
   for (uint32_t i = 0; i < v->n_slots; i++)

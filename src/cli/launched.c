@@ -18,13 +18,15 @@
 #include <termios.h>
 #include <unistd.h>
 
-/* mpirun answers Ctrl-C by killing the ranks within a second, but passes SIGUSR1 on. It may
- * come again while the checkpoint is written. */
+/* On Ctrl-C, mpirun kills the ranks within a second, but it forwards SIGUSR1. The signal may
+ * arrive again while the checkpoint is being written. */
 static void interrupt(int number) {
   (void)number;
   clock_request_stop();
 }
 
+/* Divides the host's free memory among its ranks, or warns if --memory exceeds a rank's
+ * share. */
 static void share_memory(struct options *o, const struct ranks *ranks) {
   struct option_value *memory = &o->value[OPTION_MEMORY];
   const uint64_t available = machine_free_memory(""), share = available / ranks->on_host;
@@ -39,7 +41,8 @@ static void share_memory(struct options *o, const struct ranks *ranks) {
             number_bytes(memory->number).at, ranks->on_host, number_bytes(available).at);
 }
 
-/* A launcher puts a pipe between a rank and the user's terminal. */
+/* The terminal for the progress line, or NULL. A launcher puts a pipe between a rank and the
+ * user's terminal, so this may have to open /dev/tty. */
 static FILE *find_terminal(const struct ranks *ranks) {
   struct termios mode;
   if (isatty(STDERR_FILENO))
@@ -51,7 +54,8 @@ static FILE *find_terminal(const struct ranks *ranks) {
   return NULL;
 }
 
-/* The number of processes that a launcher has started; 0: there is no sign of one. */
+/* The number of processes that a launcher started, or 0 if none is detected. Sets *me to this
+ * process's rank. */
 static long count_launched(long *me) {
   static const char *const names[][2] = {{"OMPI_COMM_WORLD_SIZE", "OMPI_COMM_WORLD_RANK"},
                                          {"PMI_SIZE", "PMI_RANK"}};

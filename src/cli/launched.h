@@ -1,4 +1,4 @@
-/* launched.h - `cairn check --mpi`: what differs for a process that mpirun has started. */
+/* launched.h - `cairn check --mpi`: starting and ending a process that mpirun has launched. */
 #ifndef CAIRN_CLI_LAUNCHED_H
 #define CAIRN_CLI_LAUNCHED_H
 
@@ -10,12 +10,13 @@ struct launched {
   char no_ranks[400];
 };
 
-/* Starts MPI and fills in the request. Returns only in rank 0, or if there is no MPI: the other
- * ranks serve it and exit. The options may have a problem. */
+/* Starts MPI and fills in the request. Returns only in rank 0, or if MPI is unavailable; the
+ * other ranks serve rank 0 and then exit. The options may be invalid. */
 void launched_begin(struct launched *, const struct options *);
-/* Before a verdict is shown: returns only if all ranks are alive, and lets them go. */
+/* Releases the other ranks; call it before showing a verdict. Returns only if all ranks are
+ * alive. */
 void launched_dismiss(const struct launched *);
-/* Ends MPI, and the process. */
+/* Shuts MPI down and exits. */
 _Noreturn void launched_exit(const struct launched *, int status);
 
 /* For a check without --mpi: warns if a launcher has started several processes. */

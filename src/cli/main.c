@@ -1,4 +1,5 @@
-/* main.c - the entry: which command, and what the program ends with. */
+/* main.c - the entry point: sets up the process, runs the command and decides the exit
+ * status. */
 #include "cli/combinations.h"
 #include "cli/command.h"
 #include "cli/help.h"
@@ -17,7 +18,7 @@
 #include <unistd.h>
 
 #ifdef __GLIBC__
-/* Whether a person reads what goes to standard output, and not a program. */
+/* True if standard output is text for people, not a format for programs. */
 static bool is_for_people(const struct options *o) {
   static const enum option files[] = {OPTION_JSON, OPTION_SVG, OPTION_HTML};
   const bool picture = o->command == COMMAND_GRAPH ||
@@ -30,9 +31,9 @@ static bool is_for_people(const struct options *o) {
            (o->command == COMMAND_BENCH && o->value[OPTION_TABLE].given));
 }
 
-/* Long lines are broken where a terminal shows them. */
+/* Wraps long lines on the standard streams that go to a terminal. */
 static void fit_terminal(const struct options *o) {
-  static struct terminal_fold fold[2]; /* until the streams are flushed for the last time */
+  static struct terminal_fold fold[2]; /* must last until the final flush of the streams */
   const uint32_t out = terminal_columns(stdout), err = terminal_columns(stderr);
   FILE *folded = out > 0 && is_for_people(o) ? terminal_fold(&fold[0], stdout, out) : NULL;
   if (folded != NULL)
@@ -74,14 +75,16 @@ static int run_command(const struct options *o) {
   return 0;
 }
 
-/* A reader that went away (as `head` does) is no failure; a full disk is. What failed otherwise
- * keeps its status: a violated property is one whatever can be written. */
+/* Flushes standard output and returns the exit status. A closed pipe (as with `head`) is not a
+ * failure, but a full disk is. A nonzero status is kept: a violation stands even if it cannot
+ * be printed. */
 static int finish(int status) {
   bool failed = fflush(stdout) != 0;
   if (!failed && !ferror(stdout))
     return status;
   int why = failed ? errno : EIO;
-  /* It failed before, and the reason is gone: what is lost is lost, so one more try may say. */
+  /* An earlier write failed and its errno is lost. The output is damaged anyway, so write once
+   * more to learn the cause. */
   if (!failed) {
     clearerr(stdout);
     why = fputc('\n', stdout) == EOF || fflush(stdout) != 0 ? errno : EIO;
@@ -93,25 +96,27 @@ static int finish(int status) {
   return status != 0 ? status : 3;
 }
 
-/* A standard file that the caller closed would be the next file opened, and what is
- * printed would end in a trail. So its place is taken, by one that refuses. */
+/* If the caller closed a standard descriptor, the next file opened would get its number, and
+ * messages could end up in a trail. So it is opened on /dev/null, in the mode that makes its
+ * use fail. */
 static void take_places(void) {
   for (int fd = 0; fd <= 2; fd++)
     if (fcntl(fd, F_GETFD) < 0 && open("/dev/null", fd == 0 ? O_WRONLY : O_RDONLY) < 0)
       return;
 }
 
-/* Large blocks are mapped, whatever was freed before: they grow without a copy, and what is
- * given back goes to the system at once. By itself the C library would keep the room of the
- * largest that was freed: a model's tokens would cost memory while its code is compiled, and a
- * store that the states have left while the next one grows. */
+/* Makes malloc() always map large blocks, so that they grow without copying and return to the
+ * system when freed. By default it raises the threshold to the largest block freed and keeps
+ * that memory: a model's tokens would still cost memory during compilation, and so would an old
+ * store during a migration. */
 static void map_large_blocks(void) {
 #ifdef M_MMAP_THRESHOLD
   mallopt(M_MMAP_THRESHOLD, 32 << 10);
 #endif
 }
 
-/* "cairn help" is "cairn --help", and "cairn help check" a longer "cairn check --help". */
+/* Rewrites "cairn help" to "cairn --help", and "cairn help check" to "cairn check --help". True
+ * if it did, which selects the long help. */
 static bool turn_help(int argc, char **argv) {
   static char help[] = "--help";
   if (argc < 2 || argc > 3 || strcmp(argv[1], "help") != 0)
@@ -127,7 +132,7 @@ int main(int argc, char **argv) {
   take_places();
   map_large_blocks();
   signal(SIGPIPE, SIG_IGN);
-  signal(SIGXFSZ, SIG_IGN); /* a limit on file sizes is a failed write, and no end */
+  signal(SIGXFSZ, SIG_IGN); /* exceeding the file size limit makes the write fail instead */
   struct option_given *room = calloc((size_t)argc + 1, sizeof *room);
   if (room == NULL) {
     fputs("error: out of memory\n", stderr);

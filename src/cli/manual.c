@@ -1,7 +1,7 @@
 /* manual.c - the manual page as plain text, for a terminal.
  *
- * It is made from the troff that `man` reads, so that the two are one text. Only what
- * options_man() uses is known here.
+ * It is rendered from the troff that `man` reads, so the two cannot differ. Only the requests
+ * that options_man() uses are supported.
  */
 #include "cli/help.h"
 #include "options/options.h"
@@ -11,14 +11,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define MANUAL_COLUMNS 78 /* or what the terminal has */
+#define MANUAL_COLUMNS 78 /* if there is no terminal */
 #define MANUAL_INDENT  7
 
 struct manual {
   FILE *out;
   int width, column;
-  bool fills; /* lines of the source are joined; else each is a line */
-  bool heads; /* the next line is what the lines after it are about */
+  bool fills; /* troff's fill mode: source lines are joined and wrapped */
+  bool heads; /* the next line is the tag of a .TP paragraph */
   int indent;
 };
 
@@ -34,7 +34,7 @@ static void put_word(struct manual *m, const char *word, size_t n) {
   m->column += fprintf(m->out, "%*s%.*s", m->column == 0 ? m->indent : 1, "", (int)n, word);
 }
 
-/* Without the marks of fonts and with plain hyphens, in place. */
+/* Removes font changes and decodes escapes, in place. */
 static void strip(char *line) {
   char *to = line;
   for (const char *c = line; *c != '\0'; c++) {

@@ -26,7 +26,7 @@ bool set_names_group_is_apart(const struct ts_shape *shape, uint32_t group) {
          variable_at(shape, r->first) != variable_at(shape, r->first + r->n - 1);
 }
 
-/* The first name of the range, which is taken out of it. */
+/* Writes the first name of the remaining range, and removes its slots from the range. */
 static void name_of_rest(struct set_names *n, char *name, size_t size) {
   const struct ts_variable *v = variable_at(n->shape, n->rest.first);
   uint32_t taken = 1;

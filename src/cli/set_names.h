@@ -4,13 +4,13 @@
 
 #include "ts/ts.h"
 
-/* Goes through names: of slots, of whole arrays ("a[]"), and of groups that span
- * more than one variable ("@3"), which are listed once, apart. */
+/* An iterator over the names of slots, of whole arrays ("a[]"), and of groups that span more
+ * than one variable ("@3"). The members of such groups are listed once, separately. */
 struct set_names {
   const struct ts_shape *shape;
   const uint32_t *item, *end;
   const struct ts_range *range, *range_end;
-  struct ts_range rest; /* of the range that is gone through */
+  struct ts_range rest; /* what remains of the current range */
 };
 
 void set_names_of_row(struct set_names *, const struct ts_shape *, const struct ts_rows *,
@@ -18,7 +18,7 @@ void set_names_of_row(struct set_names *, const struct ts_shape *, const struct 
 void set_names_of_group(struct set_names *, const struct ts_shape *, uint32_t group);
 bool set_names_next(struct set_names *, char *name, size_t size);
 
-/* Whether the group is named "@…" in sets. */
+/* True if sets refer to the group as "@N" instead of listing its members. */
 bool set_names_group_is_apart(const struct ts_shape *, uint32_t group);
 
 #endif

@@ -1,9 +1,8 @@
-/* several.c - `cairn check` of several models: a table, and one exit status.
+/* several.c - `cairn check` with several models: a table, and one exit status.
  *
- * Each model is checked by a process of its own, one after the other: each has the whole budget
- * of memory, and neither a model that is wrong nor one that makes the program fail ends the
- * rest. The process sends what came of it through a pipe; the text and the JSON of the whole
- * are made of that.
+ * The models are checked one after the other, each in a child process. So each has the whole
+ * memory budget, and neither an invalid model nor a crash stops the rest. The child sends its
+ * result through a pipe, and the parent assembles the reports from these.
  */
 #include "cli/several.h"
 
@@ -27,12 +26,12 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-/* Texts that follow the head of an answer, in this order. */
+/* The texts that follow the header of a child's reply, in this order. */
 enum part { SENTENCE, AGAIN, MESSAGES, JSON, JUNIT, TEXTS };
 
 struct head {
   enum outcome_verdict verdict;
-  bool searched; /* the figures say something */
+  bool searched; /* `stored` and `seconds` are valid */
   uint64_t stored;
   double seconds;
   uint64_t length[TEXTS];
@@ -90,7 +89,8 @@ static void send_answer(int to, struct head *head, struct texts *texts) {
   fclose(out);
 }
 
-/* What is printed goes to standard output only with --stats. */
+/* Runs in the child: checks the model and sends the reply to `to`. The full report is printed
+ * only with --stats. */
 static void check_one(const struct several *s, const char *path, int to) {
   struct options o = *s->o;
   struct texts texts = {0};
@@ -125,7 +125,7 @@ static void check_one(const struct several *s, const char *path, int to) {
   driver_close(d);
 }
 
-/* ---- and what came of it ---- */
+/* ---- replies ---- */
 
 static bool read_all(int from, void *to, uint64_t bytes) {
   for (char *at = to; bytes > 0;) {
@@ -153,7 +153,7 @@ static bool receive(struct arena *arena, int from, struct answer *answer) {
   return true;
 }
 
-/* The process ended without an answer. */
+/* Fills in the reply of a child that ended without sending one. */
 static void note_loss(struct arena *arena, struct answer *answer, int status) {
   answer->head = (struct head){.verdict = OUTCOME_INCONCLUSIVE};
   for (uint32_t i = 0; i < TEXTS; i++)
@@ -165,7 +165,7 @@ static void note_loss(struct arena *arena, struct answer *answer, int status) {
           : "the check ended unexpectedly: check this model alone";
 }
 
-/* Messages without a place get the model's name in front. */
+/* Prints the child's messages, with the model's path before those that lack a position. */
 static void show_messages(const struct answer *answer) {
   static const char *const kind[] = {"error: ", "warning: ", "note: "};
   for (const char *line = answer->text[MESSAGES]; *line != '\0';) {
@@ -179,7 +179,7 @@ static void show_messages(const struct answer *answer) {
   }
 }
 
-/* False if no process could be started. */
+/* Checks one model in a child process. False if none could be started. */
 static bool check_apart(struct several *s, const char *path) {
   struct answer *answer = &s->answer[s->n];
   int ends[2], status = 0;
@@ -209,9 +209,9 @@ static bool check_apart(struct several *s, const char *path) {
   return child > 0;
 }
 
-/* ---- the whole ---- */
+/* ---- the combined report ---- */
 
-/* An error is shown before a violation, and that before a doubt. */
+/* Rejected takes precedence over violated, and that over inconclusive. */
 static enum outcome_verdict verdict_of_all(const struct several *s) {
   static const enum outcome_verdict order[] = {OUTCOME_REJECTED, OUTCOME_VIOLATED,
                                                OUTCOME_INCONCLUSIVE};
@@ -286,7 +286,7 @@ static void write_objects(const struct several *s, FILE *out) {
   fputs("  ]\n}\n", out);
 }
 
-/* A model without an answer is an error. */
+/* A model without a reply appears as an error. */
 static void write_suites(const struct several *s, FILE *out) {
   junit_begin(out);
   for (uint32_t i = 0; i < s->paths.n; i++) {
@@ -310,8 +310,8 @@ static const struct report {
                {OPTION_JUNIT, &outfile_junit, write_suites}};
 enum { N_REPORTS = sizeof reports / sizeof *reports };
 
-/* Opens the file of a report that is asked for; a model is not replaced. 0, or the exit status.
- */
+/* Opens a report's file, if it was requested; refuses to overwrite a model. Returns 0, or the
+ * exit status. */
 static int open_report(const struct several *s, const struct report *report,
                        struct outfile *out) {
   const char *path = s->o->value[report->option].text;
@@ -364,7 +364,8 @@ static int check_all(struct several *s) {
   return status;
 }
 
-/* Files as they were named, folders as what is in them. 0, or the exit status. */
+/* Collects the files named, and the models in the directories named. Returns 0, or the exit
+ * status. */
 static int find_models(struct several *s) {
   for (uint32_t i = 0; i < s->o->n_operands; i++) {
     const char *path = options_operand(s->o, i);
@@ -383,7 +384,7 @@ static int find_models(struct several *s) {
   return 0;
 }
 
-/* What belongs to one search. 0, or the exit status. */
+/* Refuses options that need a single model. Returns 0, or the exit status. */
 static int find_clashes(const struct options *o) {
   static const enum option alone[] = {OPTION_TRAIL, OPTION_CHECKPOINT, OPTION_RESUME,
                                       OPTION_QUERIES, OPTION_ALL_TRAILS};
@@ -409,7 +410,7 @@ int several_check(const struct options *o) {
     if (status == 0)
       status = check_all(&s);
   } else {
-    status = fail_with(3, "out of memory"); /* whatever it was when it ran out */
+    status = fail_with(3, "out of memory"); /* replaces any status set before the jump */
   }
   if (s.arena != NULL) {
     arena_guard(s.arena, NULL);

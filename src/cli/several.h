@@ -1,4 +1,4 @@
-/* several.h - `cairn check` of several models, and of folders. */
+/* several.h - `cairn check` with several models or a directory. */
 #ifndef CAIRN_CLI_SEVERAL_H
 #define CAIRN_CLI_SEVERAL_H
 
@@ -15,13 +15,13 @@ struct several_paths {
 /* Whether the command line names more than one model file, or a folder. */
 bool several_asked(const struct options *);
 
-/* A table of all models; the exit status is that of what matters most in it: 2 if a model could
- * not be checked, else 1 if one is violated, else 3 if one is inconclusive, else 0. */
+/* Checks all models and prints a table. Returns 2 if any model was rejected, else 1 if any is
+ * violated, else 3 if any is inconclusive, else 0. */
 int several_check(const struct options *);
 
-/* folder.c: adds the models in a folder and the folders in it, by name. Left out: what begins
- * with a dot, links to folders, and models that are programs, as those would run. False, and
- * errno, if a folder cannot be read. */
+/* Adds the models in a directory and its subdirectories, sorted by name (folder.c). Skips
+ * hidden files, links to directories, and models that are programs, since those would be run.
+ * False, with errno set, if a directory cannot be read. */
 bool folder_models(struct arena *, const char *folder, struct several_paths *);
 
 #endif

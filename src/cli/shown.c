@@ -1,5 +1,5 @@
-/* shown.c - a counterexample from a file, in the form that the options ask for: step by step,
- * as a message chart, as JSON, as a page. */
+/* shown.c - displays a counterexample from a trail file: step by step, as a message sequence
+ * chart, as JSON or as an HTML page. */
 #include "cli/shown.h"
 
 #include "cli/written.h"
@@ -83,7 +83,7 @@ static void write_page(void *context, FILE *out) {
   page_write(&s->outcome, s->run->loaded->source, out);
 }
 
-/* "model.pml: assertion: x < 3 (model.pml:7) after 4 steps" */
+/* The chart's title is like "model.pml: assertion: x < 3 (model.pml:7) after 4 steps". */
 static void write_svg(void *context, FILE *out) {
   struct showing *s = context;
   char *sentence = NULL;

@@ -1,4 +1,5 @@
-/* shown.h - a counterexample from a file, in the form that the options ask for. */
+/* shown.h - displays a counterexample from a trail file, in the form that the options
+ * request. */
 #ifndef CAIRN_CLI_SHOWN_H
 #define CAIRN_CLI_SHOWN_H
 
@@ -6,14 +7,14 @@
 
 #include "report/outcome.h"
 
-/* A run that the model has confirmed. */
+/* A run that was replayed successfully on the model. */
 struct shown {
   struct loaded *loaded;
   const struct ts *ts; /* the model, or its product */
   const struct search_error *error;
-  const char *trail; /* the file */
+  const char *trail; /* the file's path */
   enum search_fairness fairness;
-  void *context; /* of command_trail_with() */
+  void *context; /* as passed to command_trail_with() */
 };
 
 /* False after a failure, which has been printed. */

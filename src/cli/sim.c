@@ -1,4 +1,4 @@
-/* sim.c - `cairn sim`: one run of a model, at random or chosen by hand. */
+/* sim.c - `cairn sim`: one random or interactive run of a model. */
 #include "cli/sim.h"
 
 #include "cli/command.h"
@@ -11,7 +11,7 @@
 #include <sys/random.h>
 #include <time.h>
 
-/* A seed that is drawn is shorter than this, so that it can be typed. */
+/* Generated seeds are below this, so that they are easy to type. */
 #define SIM_SEEDS 1000000u
 
 static bool run_random(struct sim *s) {
@@ -33,9 +33,9 @@ static bool run_random(struct sim *s) {
   return true;
 }
 
-/* ---- all of it ---- */
+/* ---- the command ---- */
 
-/* A seed of its own, which is said, so that the run can be had again. */
+/* Picks a random seed and prints it, so that the run can be repeated. */
 static void draw_seed(struct sim *s) {
   uint64_t drawn = 0;
   if (getrandom(&drawn, sizeof drawn, GRND_NONBLOCK) != sizeof drawn)
@@ -105,5 +105,5 @@ int command_sim(const struct options *o) {
   loaded_close(&s.loaded);
   if (!fine)
     return s.loaded.status;
-  return s.broke && !s.by_hand ? 1 : 0; /* by hand, the user has seen it */
+  return s.broke && !s.by_hand ? 1 : 0; /* in an interactive run, the user has seen the error */
 }

@@ -1,4 +1,4 @@
-/* sim.h - what the parts of `cairn sim` share: a run as it goes on. */
+/* sim.h - the state of a simulation, shared by the files of `cairn sim`. */
 #ifndef CAIRN_CLI_SIM_H
 #define CAIRN_CLI_SIM_H
 
@@ -9,9 +9,10 @@
 #include "report/why.h"
 #include "ts/memory.h"
 
+/* Why the run ended. SIM_CLAIM_STUCK: the product with the claim has no successor. */
 enum sim_end { SIM_LIMIT, SIM_PROPER, SIM_STUCK, SIM_REFUSED, SIM_MODEL_ERROR, SIM_QUIT };
 
-/* The longest text about something that is broken. */
+/* The longest error message. */
 #define SIM_TEXT 400u
 
 struct sim {
@@ -22,44 +23,45 @@ struct sim {
   struct steps steps;
   struct expand expand;
   bool by_hand;
-  bool shows;      /* steps, on standard output; else only what `prints`, or nothing */
-  bool prints;     /* what the model prints, and no more */
-  bool is_silent;  /* standard output is for a file that an option names */
-  bool broke;      /* the run broke a property, or an event ended in a model error */
-  uint8_t *states; /* the run so far, or its last state: one row each */
+  bool shows;      /* steps are printed on standard output */
+  bool prints;     /* --quiet: only the model's own output is printed */
+  bool is_silent;  /* an option sends a file to standard output */
+  bool broke;      /* the run violated a property, or an event ended in a model error */
+  uint8_t *states; /* one row each: the whole run if interactive, else its last state */
   uint32_t *length;
   uint64_t n, capacity;
-  uint64_t taken; /* steps */
+  uint64_t taken; /* steps so far */
   uint64_t seed, random;
   enum sim_end end;
   uint32_t initial;
-  struct ts_event *event; /* of each step, where the run is shown when it is over */
+  /* the event of each step, if keeps_events: for charts and JSON after the run */
+  struct ts_event *event;
   uint64_t n_events, event_capacity;
   bool keeps_events;
   uint64_t error_step;
-  char error[SIM_TEXT]; /* the first thing that was broken, or "" */
-  struct why why;       /* where the run is stuck: who is */
+  char error[SIM_TEXT]; /* the first violation, or "" */
+  struct why why;       /* after a deadlock: what each process waits for */
 };
 
 static inline uint8_t *sim_state(const struct sim *s, uint64_t i) {
   return s->states + i * s->expand.batch.stride;
 }
 
-/* sim_run.c: the initial state. False: memory ran out. */
+/* Enters an initial state (sim_run.c). False if memory ran out. */
 bool sim_begin(struct sim *);
 
-/* Fires successor `i` of the last state and shows it. False: memory ran out. *over: no state
- * follows. */
+/* Fires event `i` of the current state and shows it. Sets *failed if it has no successor. False
+ * if memory ran out. */
 bool sim_take(struct sim *, uint32_t i, bool *over);
 
-/* The last state has no successors: says what that means. */
+/* For a state without events: sets `end` and reports it. */
 void sim_say_end(struct sim *);
 
-/* by_hand.c: the user chooses each event. False: memory ran out. */
+/* Lets the user choose each event (by_hand.c). False if memory ran out. */
 bool by_hand_run(struct sim *);
 
-/* sim_shown.c: once the run is over, what the options ask for beside its steps. False after an
- * error, which was said. */
+/* After the run, writes the charts and JSON that the options request (sim_shown.c). False after
+ * an error, which has been reported. */
 bool sim_show(struct sim *);
 
 #endif

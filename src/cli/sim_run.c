@@ -1,8 +1,8 @@
-/* sim_run.c - a run of `cairn sim`, step by step.
+/* sim_run.c - the steps of a run of `cairn sim`.
  *
- * By hand, the states of the run are kept on a stack, so that a step can be taken back; a
- * random run keeps only the last one. Its events are kept where the run is shown again when it
- * is over.
+ * An interactive run keeps its states on a stack, so that steps can be undone; a random run
+ * keeps only the last one. Events are recorded only if the run has to be replayed for a chart
+ * or JSON.
  */
 #include "cli/sim.h"
 
@@ -40,9 +40,7 @@ static bool push_state(struct sim *s, const uint8_t *row, uint32_t length) {
   return true;
 }
 
-/* The first thing that is broken counts. Where only prints are shown, it goes to standard
- * error.
- */
+/* Records an error; only the first is kept. With --quiet it is printed on standard error. */
 static void note(struct sim *s, uint64_t step, const char *text) {
   s->broke = true;
   if (*s->error == '\0') {
@@ -59,7 +57,7 @@ static void say(struct sim *s, const char *text) {
     printf("      %s\n", text);
 }
 
-/* Names every property that the last state breaks. */
+/* Reports every property that the current state violates. */
 static void name_violations(struct sim *s) {
   const struct ts_shape *shape = s->ts->shape;
   const uint8_t *state = sim_state(s, s->n - 1);
@@ -107,7 +105,7 @@ bool sim_begin(struct sim *s) {
   return true;
 }
 
-/* The event has all marks of the claim. */
+/* True if the event carries all acceptance marks of the claim. */
 static bool is_accepting(const struct sim *s, struct ts_event event) {
   const struct ts_code *code = ts_code(s->ts);
   if (s->product == NULL || !s->ts->shape->product_of->has_cycles)
@@ -116,7 +114,7 @@ static bool is_accepting(const struct sim *s, struct ts_event event) {
   return (code->marks(s->ts, sim_state(s, s->n - 1), s->length[s->n - 1], event) & all) == all;
 }
 
-/* A fault on the way: the steps show it, if they are shown. */
+/* Records the event's fault, if any. steps_step() has printed it if steps are shown. */
 static void note_fault(struct sim *s, const struct ts_edge *edge) {
   const struct ts_shape *shape = s->ts->shape;
   if (edge->kind == TS_FINE || edge->fault >= shape->n_faults)
@@ -130,7 +128,7 @@ static void note_fault(struct sim *s, const struct ts_edge *edge) {
              fault->place.line);
   else
     snprintf(text, sizeof text, "%s: %s", kind, fault->message);
-  note(s, s->taken + 1, text); /* the step is not over */
+  note(s, s->taken + 1, text); /* the step has not been counted yet */
 }
 
 static bool keep_event(struct sim *s, struct ts_event event) {
@@ -181,7 +179,7 @@ static bool is_proper_end(const struct sim *s) {
   return ts_ends(s->ts, sim_state(s, s->n - 1), s->length[s->n - 1]);
 }
 
-/* Who waits for what. Without memory for it nothing is said. */
+/* Finds what each process waits for. The explanation is omitted if memory runs out. */
 static void find_waiters(struct sim *s) {
   jmp_buf spent;
   s->why = (struct why){0};

@@ -1,5 +1,4 @@
-/* sim_shown.c - a run of `cairn sim` as a message chart, a picture of it, and JSON, once it is
- * over. */
+/* sim_shown.c - writes a finished run of `cairn sim` as a message sequence chart or as JSON. */
 #include "cli/sim.h"
 
 #include "cli/written.h"
@@ -52,7 +51,7 @@ static void draw(const struct sim *s, const struct sequence_pen *pen) {
   sequence_draw(s->ts, &trail, s->loaded.budget, s->loaded.arena, pen);
 }
 
-/* "model.pml: a run with seed 5: assertion: x < 3 (model.pml:7)" */
+/* The chart's title is like "model.pml: a run with seed 5: assertion: x < 3 (model.pml:7)". */
 static void write_svg(void *context, FILE *out) {
   const struct sim *s = context;
   char which[40] = "a run by hand";

@@ -1,8 +1,7 @@
-/* trail.c - `cairn trail`: show a counterexample from a file.
+/* trail.c - `cairn trail`: replays a counterexample from a file.
  *
- * The file is believed only as far as the model confirms it: the hash must be
- * that of the model, every event must be enabled, and the error it names must be
- * there at the end.
+ * The file is trusted only as far as the model confirms it: the hash must match, every event
+ * must be enabled, and the recorded error must occur at the end.
  */
 #include "cli/command.h"
 #include "cli/expand.h"
@@ -27,19 +26,20 @@ struct show {
   void *context;
   struct options named; /* the user's options, with the default trail if none was named */
   struct loaded loaded;
-  const struct ts *ts;  /* the model, or */
-  struct claim claim;   /* that ran beside it */
-  struct ts *product;   /* its product with the claim */
-  struct options asked; /* the user's options, and those of the file that he did not give */
+  const struct ts *ts;  /* the model, or `product` */
+  struct claim claim;   /* the claim that the trail names */
+  struct ts *product;   /* of the model and that claim, or NULL */
+  struct options asked; /* the user's options, plus those from the file that were not given */
   struct trailfile file;
-  /* what the replay came to */
+  /* The result of the replay: */
   uint8_t *state; /* the last one */
   uint32_t length;
   uint32_t n_events;
   struct ts_edge edge; /* the last one */
 };
 
-/* Where `cairn check` writes the trail, or else where `cairn spin` does. */
+/* If no trail was named, looks for the one that `cairn check` writes, then for that of `cairn
+ * spin`. */
 static bool find_file(struct show *s) {
   struct loaded *l = &s->loaded;
   if (s->o->n_operands > 1)
@@ -94,7 +94,7 @@ static bool changes_the_model(const char *word) {
   return false;
 }
 
-/* Takes the options of the file as if they had been given, but for those that the user gave. */
+/* Adds the trail's options to the command line, except those that the user gave. */
 static bool take_options(struct show *s) {
   const struct options *o = s->o;
   struct arena *arena = s->loaded.arena;
@@ -116,7 +116,7 @@ static bool take_options(struct show *s) {
   return true;
 }
 
-/* One that the user gave beside those that the file has, or NULL. */
+/* The name of a model option that the user gave, or NULL. */
 static const char *own_option(const struct options *o) {
   for (uint32_t i = 0; i < o->n_given; i++)
     if (options_entry(o->given[i].option)->commands & OPTIONS_MODEL)
@@ -140,9 +140,10 @@ static bool is_no_trail(struct show *s) {
                      own == NULL ? "" : ", since the trail records its own options");
 }
 
-/* A trail's invariants may name what only another model has: then it is that
- * model's trail, and no mistake of this one. But the hash covers them before any formula or
- * automaton, so with these they are read as the search read them. */
+/* Parses the model, and sets *is_same if its hash is the trail's. An invariant that does not
+ * parse means that the trail belongs to another model, so it is not reported as an error. With
+ * formulas or automata, however, the invariants are parsed with the model, as in the search,
+ * because the hash covers them first. */
 static bool parse_model(struct show *s, bool *is_same) {
   struct loaded *l = &s->loaded;
   l->places = s->file.places;
@@ -167,7 +168,7 @@ static bool parse_model(struct show *s, bool *is_same) {
   return true;
 }
 
-/* The model's text, or one that was read after it. */
+/* True if the model's text, or a file read after it, was normalised when it was read. */
 static bool was_cleaned(const struct loaded *l) {
   const struct source *source = *arena_sources(l->arena);
   while (source != NULL && source != l->source && !source->was_cleaned)
@@ -175,7 +176,8 @@ static bool was_cleaned(const struct loaded *l) {
   return source != NULL && source->was_cleaned;
 }
 
-/* Earlier releases hashed the bytes of a file, with whatever line ends it had. */
+/* Loads the model as the trail's search did. If the hash differs, tries the unnormalised text,
+ * because earlier releases hashed a file's bytes with their original line ends. */
 static bool load_model(struct show *s) {
   struct loaded *l = &s->loaded;
   bool is_same = false;
@@ -201,7 +203,7 @@ static bool load_model(struct show *s) {
   return loaded_compile(l, s->o, false);
 }
 
-/* The claim that ran beside the model runs again. */
+/* Builds the product with the trail's claim, if it has one. */
 static bool open_product(struct show *s) {
   const struct ts_shape *shape = s->loaded.ts->shape;
   const char *why = NULL;
@@ -220,7 +222,7 @@ static bool open_product(struct show *s) {
                      s->file.claim, s->file.general ? " with several marks" : "");
 }
 
-/* ---- does the model confirm it? ---- */
+/* ---- validation ---- */
 
 static bool remember(void *context, uint32_t n, const struct ts_edge *edge,
                      const uint8_t *state, uint32_t length) {
@@ -267,7 +269,7 @@ static bool working_out_fails(struct show *s, uint32_t index) {
   return false;
 }
 
-/* The error that the file names is there. */
+/* True if the recorded error occurs at the end of the run. */
 static bool error_holds(struct show *s) {
   const struct search_error *error = &s->file.error;
   if (error->kind >= SEARCH_UNBOUNDED)
@@ -297,7 +299,7 @@ static bool error_holds(struct show *s) {
   return false;
 }
 
-/* The run is as fair as the file says. */
+/* True if the run satisfies the fairness that the file records. */
 static bool fairness_holds(struct show *s) {
   struct cycle cycle;
   if (s->file.fairness == SEARCH_UNFAIR ||
@@ -328,7 +330,8 @@ static const char *objection(struct show *s) {
                            : "the cycle does not satisfy the fairness that the trail records";
 }
 
-/* Action numbers depend on the bound on processes, which format 1 does not record. */
+/* Action numbers depend on the bound on processes, which format 1 does not record. Raises the
+ * bound by one for another try; false if that cannot help. */
 static bool loosen_bound(struct show *s) {
   struct ir_model *m = s->loaded.model;
   if (s->file.format != 1 || m == NULL || !m->has_instances ||

@@ -1,9 +1,10 @@
-/* undone.c - `cairn info --backward`: how each action of a model is undone. */
+/* undone.c - `cairn info --backward`: how each action of a model is reversed to compute
+ * predecessors. */
 #include "cli/undone.h"
 
 #include "native/native.h"
 
-/* Which actions compiled code takes is known once it is printed. */
+/* Which actions compiled code handles is known only after the code has been generated. */
 static void count_compiled(struct undone *u, struct loaded *l, const struct ir_actions *actions,
                            struct ts_shape *shape) {
   const struct native_options options = {.undo = u->undo};

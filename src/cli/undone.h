@@ -1,4 +1,5 @@
-/* undone.h - `cairn info --backward`: how each action of a model is undone. */
+/* undone.h - `cairn info --backward`: how each action of a model is reversed to compute
+ * predecessors. */
 #ifndef CAIRN_CLI_UNDONE_H
 #define CAIRN_CLI_UNDONE_H
 
@@ -9,15 +10,17 @@
 #include "report/json.h"
 
 struct undone {
-  bool asked, exactly;    /* exactly: all actions, whatever `undo` says */
-  bool has_claims;        /* the model goes backward only while none of them is checked */
-  const char *why_not;    /* NULL: the model can go backward, */
-  struct undo *undo;      /* with each action as this says, */
-  uint32_t n_compiled, n; /* of which n so many are counted by compiled code */
+  /* --backward was given; all actions are reversed exactly, without a table */
+  bool asked, exactly;
+  bool has_claims;        /* predecessors are available only while no claim is checked */
+  const char *why_not;    /* why predecessors cannot be computed, or NULL */
+  struct undo *undo;      /* how each action is reversed; NULL if the model is not compiled */
+  uint32_t n_compiled, n; /* actions handled by compiled code, and all actions */
 };
 
-/* `actions`, `laid_out` (the same shape): NULL of a model that is not compiled. Nothing unless
- * the options ask for it; nor do the others then write anything. */
+/* Analyses the model. Without --backward it does nothing, and the functions below print
+ * nothing. `laid_out` is the shape, writable; it and the actions are NULL if the model is not
+ * compiled. */
 void undone_find(struct undone *, struct loaded *, const struct ir_actions *,
                  const struct ts_shape *, struct ts_shape *laid_out);
 void undone_print(const struct undone *);

@@ -1,4 +1,4 @@
-/* written.c - a file that an option names, written whole. */
+/* written.c - writes the output file that an option names, whole or not at all. */
 #include "cli/written.h"
 
 #include "driver/output/target.h"

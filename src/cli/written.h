@@ -1,4 +1,4 @@
-/* written.h - a file that an option names, written whole. */
+/* written.h - writes the output file that an option names, whole or not at all. */
 #ifndef CAIRN_CLI_WRITTEN_H
 #define CAIRN_CLI_WRITTEN_H
 
@@ -6,9 +6,9 @@
 
 #include "report/outfile.h"
 
-/* Opens the file, lets `write` write it, and puts it in its place; "-" is standard output.
- * What the run was read from is never written, and files of other kinds are left alone
- * (target.h). False after an error, which was said. */
+/* Opens the file, calls `write` and commits the file; "-" is standard output. Never overwrites
+ * an input of this run, nor a file of another kind without --force (target.h). False after an
+ * error, which has been reported. */
 bool written_file(struct loaded *, enum option, const struct outfile_kind *,
                   void (*write)(void *context, FILE *), void *context);
 
