@@ -1,7 +1,8 @@
-/* alt.c - breadth-first and depth-first in turn: alt:B,D.
+/* alt.c - the order alt:B,D, which alternates between breadth-first and depth-first search.
  *
- * Evangelista and Kristensen, "Search-order independent state caching", section 5.1: above
- * depths 0 to B - 1 a level takes any number of states, above the next D one, and so on.
+ * Evangelista and Kristensen, "Search-order independent state caching", section 5.1. The levels
+ * after depths 0 to B - 1 hold any number of states, the next D levels one state each, and the
+ * pattern repeats.
  */
 #include "search/frontier/levels.h"
 

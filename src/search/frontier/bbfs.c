@@ -1,7 +1,7 @@
 /* bbfs.c - bounded breadth-first search: bbfs:W expands a level W states at a time.
  *
- * Evangelista and Kristensen, "Search-order independent state caching", section 5.1: a level
- * takes W states, and is left for the one above it when that is full. bbfs:1 is depth-first.
+ * Evangelista and Kristensen, "Search-order independent state caching", section 5.1. The search
+ * descends to the next level as soon as that holds W states, so bbfs:1 is depth-first.
  */
 #include "search/frontier/levels.h"
 

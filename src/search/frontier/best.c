@@ -1,7 +1,7 @@
-/* best.c - best-first: the open state in which an expression is least comes first.
+/* best.c - best-first search: best:EXPR expands the open state with the lowest value of EXPR.
  *
- * best:EXPR, after Edelkamp, Leue, Lluch-Lafuente, "Directed explicit-state model checking in
- * the validation of communication protocols"; among equals the older comes first.
+ * After Edelkamp, Leue and Lluch-Lafuente, "Directed explicit-state model checking in the
+ * validation of communication protocols". Ties go to the older state.
  */
 #include "search/frontier/priority.h"
 

@@ -1,18 +1,16 @@
-/* bfs.c - breadth-first: open states wait in a queue, and what is in it is cut into levels.
+/* bfs.c - breadth-first search: a queue of open states, divided into levels.
  *
- * States are numbered in the order in which they are stored. A store with dense names in order
- * of insertion is a queue already: the next state to expand is the next number; else there is a
- * queue (queue.h), of nodes where a tree is kept. A level is a range of numbers. Rows gather
- * across states until there are enough to hide the latency of the store's index, but never
- * across levels, for the end of a level is known only once all of its predecessors' successors
- * are in.
+ * States are numbered in order of insertion, so a level is a range of numbers. A store whose
+ * refs are these numbers already is the queue; otherwise queue.h keeps the open states. Rows
+ * are gathered across states to hide the latency of the store's index, but never across levels,
+ * because the end of a level is known only when the previous one is fully expanded.
  *
- * Where numbers are names, back-level edges are easy: an edge from the level being expanded
- * is one iff its target comes before the end of the level. Its length takes a search through
- * the levels, which is done only for targets before the first level that would beat the record.
+ * If refs are state numbers, back-level edges are cheap to count: an edge is one exactly if its
+ * target is below the end of the current level. Its length takes a binary search of the levels,
+ * which is done only for targets that would beat the longest edge so far.
  *
- * Where a tree is kept, states may be found again, or be given from outside, and levels are
- * only turns of the queue: they are not reported.
+ * With a tree of open states, states may be rediscovered or added from outside. Levels are then
+ * only passes over the queue, and are not reported.
  */
 #include "search/frontier/frontier.h"
 
@@ -22,28 +20,28 @@
 
 #include "base/array.h"
 
-#define QUEUE_SLACK (UINT64_C(2) << 20) /* bytes: what blocks of a queue may leave unused */
+#define QUEUE_SLACK (UINT64_C(2) << 20) /* bytes that a queue's blocks may leave unused */
 
 struct frontier {
   struct frontier_config config;
   struct rows rows;
-  uint32_t enough;          /* rows that make a batch */
-  struct queue queue, next; /* next: for the store that the states move to */
+  uint32_t enough;          /* rows that fill a batch */
+  struct queue queue, next; /* next: the queue being built during a migration */
   bool failed;              /* memory ran out while the queue was rewritten */
-  uint8_t *row, *spare;     /* the state being expanded; for rewriting */
-  struct pack *pack;        /* only to know how long states get */
-  struct open open;         /* the state being expanded, */
-  bool root_done, partial;  /* while it, or the root, has events left */
-  uint64_t expanded;        /* states */
-  uint64_t level_end;       /* that many will be when the level is done */
+  uint8_t *row, *spare;     /* the state being expanded; scratch for rewriting */
+  struct pack *pack;        /* only for the size of a packed state */
+  struct open open;         /* the partly expanded state */
+  bool root_done, partial;  /* partial: `open`, possibly the root, has events left */
+  uint64_t expanded;        /* number of states expanded */
+  uint64_t level_end;       /* the value of `expanded` that ends the level */
   uint64_t levels;
-  uint64_t *first;              /* of each level, the first state */
-  uint64_t room;                /* of the array first */
-  uint64_t back_edges, longest; /* longest: length of the longest of them */
-  uint64_t record_below;        /* targets before this number beat the record */
+  uint64_t *first;              /* [level]: its first state */
+  uint64_t room;                /* of `first` */
+  uint64_t back_edges, longest; /* longest: the most levels that one goes back */
+  uint64_t record_below;        /* an edge to a state below this beats `longest` */
   bool any_back_edge;
-  struct origins origins; /* if asked */
-  struct node_list done;  /* expanded, and the last rows of them not answered yet */
+  struct origins origins; /* used only with needs_origins */
+  struct node_list done;  /* expanded nodes whose last rows are not yet answered */
 };
 
 static void bfs_close(struct frontier *f) {
@@ -60,17 +58,17 @@ static void bfs_close(struct frontier *f) {
   budget_free(budget, BUDGET_OPEN, f, sizeof *f);
 }
 
-/* Whether the store's names of states are at hand: they are numbers, or nodes know them. */
+/* True if the refs of open states are known, from their numbers or their nodes. */
 static bool names_parents(const struct frontier *f) {
   return f->queue.keeps == QUEUE_NOTHING || f->queue.keeps == QUEUE_NODES;
 }
 
-/* A store that rebuilds states is told which are closed, and rebuilds the more at less cost the
- * more it is asked about together. */
+/* True if the store rebuilds states (ComBack) and must be told which ones are closed. */
 static bool sheds(const struct frontier *f) {
   return (f->config.store_kind->has & STORE_REBUILDS) && f->queue.keeps == QUEUE_NOTHING;
 }
 
+/* Rebuilding states is cheaper in large batches. */
 static uint32_t rows_of_a_batch(const struct frontier_config *config) {
   enum { MOST = 1024 };
   return config->store_kind->has & STORE_REBUILDS ? MOST : rows_enough(config->shape);
@@ -113,7 +111,7 @@ static bool bfs_ready(struct frontier *f, bool flush, struct open_range *range) 
 
 /* ---- levels ---- */
 
-/* The level of a state: the last one whose first state does not come after it. */
+/* The level of a state, by binary search. */
 static uint64_t level_of(const struct frontier *f, uint64_t number) {
   uint64_t low = 0, high = f->levels;
   while (high - low > 1) {
@@ -126,7 +124,7 @@ static uint64_t level_of(const struct frontier *f, uint64_t number) {
   return low;
 }
 
-/* Targets before the first state of level - longest are further back than any yet. */
+/* Updates record_below after the level or the longest back-level edge has changed. */
 static void set_record(struct frontier *f) {
   uint64_t level = f->levels - 1;
   if (!f->any_back_edge)
@@ -135,13 +133,13 @@ static void set_record(struct frontier *f) {
     f->record_below = level < f->longest ? 0 : f->first[level - f->longest];
 }
 
-/* What is in the queue is the next level. */
+/* Makes the queued states the next level. False if memory ran out. */
 static bool enter_level(struct frontier *f) {
-  if (f->queue.keeps == QUEUE_NODES) { /* not reported */
+  if (f->queue.keeps == QUEUE_NODES) { /* levels are not reported */
     f->level_end = f->queue.tail;
     return true;
   }
-  if (f->levels + 1 >= f->room) { /* one more, for the end of the last level */
+  if (f->levels + 1 >= f->room) { /* one extra, for the end of the last level */
     uint64_t *first =
         array_grow(f->config.budget, BUDGET_OPEN, f->first, &f->room, sizeof *first);
     if (first == NULL)
@@ -154,7 +152,7 @@ static bool enter_level(struct frontier *f) {
   return true;
 }
 
-/* Once the last state of a level is done and all rows are settled, the next level begins. */
+/* Starts the next level if the current one is expanded and all rows are settled. */
 static bool advance(struct frontier *f) {
   if (f->rows.batch.n > 0 || f->partial || f->expanded != f->level_end ||
       f->queue.tail == f->expanded || f->config.is_led)
@@ -166,7 +164,7 @@ static bool advance(struct frontier *f) {
 static void count_back_edges(struct frontier *f, const struct open_range *range) {
   const uint64_t *ref = range->rows->ref;
   uint64_t back = 0, least = UINT64_MAX, end = f->level_end;
-  /* New states have names after the level, so there is no need to look at answers. */
+  /* New states have refs beyond the level, so the answers need no test. */
   for (uint32_t i = range->from; i < range->to; i++) {
     back += ref[i] < end;
     least = ref[i] < least ? ref[i] : least;
@@ -215,7 +213,7 @@ static bool enqueue(struct frontier *f, const struct open_range *range) {
   return true;
 }
 
-/* What was expanded is closed: all its rows are answered. */
+/* Closes the expanded nodes, once all their rows are answered. */
 static bool close_done(struct frontier *f) {
   bool fine = f->done.n == 0 || tdtree_shut(f->config.tree, f->done.at, f->done.n);
   f->done.n = 0;
@@ -233,7 +231,7 @@ static bool bfs_settled(struct frontier *f, const struct open_range *range) {
   f->rows.batch.n = 0;
   if (sheds(f))
     f->config.store_kind->shed(f->config.store, f->queue.head);
-  uint64_t waiting = f->queue.tail - f->expanded; /* without a tree no others are known */
+  uint64_t waiting = f->queue.tail - f->expanded; /* without a tree, only these are open */
   if (waiting > f->config.figures->peak.open)
     f->config.figures->peak.open = waiting;
   return close_done(f) && fine && advance(f);
@@ -250,10 +248,10 @@ static bool bfs_next(struct frontier *f, struct open *open) {
     return true;
   }
   if (f->expanded == f->level_end && f->queue.keeps == QUEUE_NODES)
-    enter_level(f); /* of what was added from outside */
+    enter_level(f); /* the nodes that were added from outside */
   if (f->expanded == f->level_end)
     return false;
-  open->depth = f->levels - 1; /* not of nodes, which know theirs */
+  open->depth = f->levels - 1; /* a node's own depth overrides this */
   queue_take(&f->queue, f->row, open);
   if (f->origins.at != NULL)
     origins_of(&f->origins, open->number, open);
@@ -286,7 +284,7 @@ static uint64_t bfs_first_open(const struct frontier *f) {
   return f->queue.keeps == QUEUE_NOTHING ? f->queue.head : STORE_NONE;
 }
 
-/* ---- when the states move ---- */
+/* ---- migration ---- */
 
 static bool becomes_packed(const struct frontier *f, const struct store_kind *to) {
   return f->queue.keeps == QUEUE_NAMES && (to->has & STORE_HANDLES) == 0;
@@ -299,7 +297,7 @@ static uint64_t bfs_move_needs(const struct frontier *f, const struct store_kind
   return becomes_packed(f, to) ? (bytes > freed ? bytes - freed : 0) + slack : 0;
 }
 
-/* Names become packed states, as long as the old store can be asked. */
+/* Replaces the queued refs by packed states, while the old store can still be read. */
 static void pack_all(struct frontier *f) {
   struct open open;
   f->next.head = f->next.tail = f->queue.head;
@@ -312,7 +310,7 @@ static void pack_all(struct frontier *f) {
 static bool bfs_move(struct frontier *f, const struct store_kind *to) {
   const struct frontier_config *c = &f->config;
   if (f->queue.keeps == QUEUE_STATES)
-    return true; /* which stay as they are */
+    return true; /* packed states do not depend on the store */
   if (f->queue.keeps == QUEUE_NAMES && !becomes_packed(f, to))
     return false;
   if (!queue_open_for(&f->next, to, c->shape, c->budget))
@@ -346,7 +344,7 @@ static bool bfs_use(struct frontier *f, const struct store_kind *kind,
   return !f->failed;
 }
 
-/* ---- the rest ---- */
+/* ---- checkpoints and statistics ---- */
 
 static bool bfs_rests(const struct frontier *f) {
   return f->root_done && f->rows.batch.n == 0 && !f->partial && f->done.n == 0;
@@ -382,7 +380,7 @@ static bool bfs_pass(struct frontier *f, struct sink *sink) {
   return f->origins.at == NULL || origins_pass(&f->origins, f->expanded, sink);
 }
 
-/* States, some of which may have left the store. */
+/* The states discovered, including those that were deleted since. */
 static uint64_t found_so_far(const struct search_figures *figures) {
   return figures->stored + figures->forgetting.states;
 }

@@ -1,10 +1,10 @@
-/* counted.c - best:pseudo-root: the open state first that completes most counters.
+/* counted.c - the order best:pseudo-root, which expands the state that frees the most memory.
  *
  * Parashkevov and Yantchev, "Space efficient reachability analysis through use of pseudo-root
- * states" (1997), section 5.2, ask for an order that lets --forget pseudo-root forget most.
- * That says what expanding each open state gains (search/forget/gain.c). There are few values,
- * so buckets (search/tree/buckets.h) move a state in constant time. Among equals the one that
- * has waited longest comes first.
+ * states" (1997), section 5.2, ask for an order that lets --forget pseudo-root delete the most
+ * states. search/forget/gain.c computes the gain of expanding each open state. Gains are small
+ * numbers, so a bucket queue (search/tree/buckets.h) updates one in constant time. Ties go to
+ * the state that has waited longest.
  */
 #include "search/frontier/priority.h"
 

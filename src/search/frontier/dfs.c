@@ -1,29 +1,26 @@
-/* dfs.c - depth-first, exact: the open states are always a path.
+/* dfs.c - depth-first search in which the open states always form a path.
  *
- * The stack (search/stack/stack.h) holds the path and what waits beside it. Here is what
- * happens between: the successors of a state are looked up, not put. Those already stored are
- * done with; the others wait and are put into the store one by one, each when all below its
- * elder siblings is done. It may have become old by then. (Inserting all at expansion is faster
- * and gives another order, in which the stack is no path, depth and first error differ, and
- * neither the stack proviso of partial-order reduction nor nested search works.)
+ * The stack (search/stack/stack.h) holds the path and the pending successors of its states.
+ * Successors are first only looked up, and those already stored are dropped. Each of the others
+ * waits until the search has backtracked from its earlier siblings, and is inserted then,
+ * unless it has been reached meanwhile. Inserting all successors at once would be faster, but
+ * the stack would not be a path: the depth and the first error would differ, and neither the
+ * stack proviso nor nested search would work.
  *
- * The first row that is not there need not wait: its turn comes at once,
- * and it stays where it is, in one of two batches that are used in turn. For
- * most expansions it is the only one. Rows taken off the stack are looked up again,
- * all siblings at once: most have become old, and old they stay. (On a model of ten
- * events per state this was 44 % faster than one after the other.)
+ * The first new successor, usually the only one, is entered at once and stays in its batch; two
+ * batches alternate. Waiting siblings are taken off the stack and looked up again together,
+ * because most are stored by then and remain so. On a model with ten events per state, that is
+ * 44 % faster than one at a time.
  *
- * The look-ups of one state are few, and its buckets and then its vectors would each be
- * waited for. So the engine fires ahead: from the tags of the rows alone the store guesses
- * which of them is the next state, that state is fired, and while its successors' buckets
- * come, the vectors of the rows have come, which are compared then. The guess is wrong only
- * where two hashes agree, and then what was fired ahead is dropped. Measured 2026-11-27
- * (2 cores, AMD EPYC 9005-class at about 2.6 GHz, 2 MiB pages by madvise, 160 ns per miss):
- * at.4 from 6.0 to 8.3, phils.6 from 5.4 to 8.0 million events per second. Asking for the
- * buckets of waiting rows before it is known that no child is new gained nothing.
+ * One state has too few look-ups to hide the cache misses on their buckets and vectors, so the
+ * engine fires ahead. From the hash tags alone, the store guesses which successor is the next
+ * state. That state is fired, and the vectors are compared while the buckets of its own
+ * successors are fetched. The guess is wrong only if two tags collide, and the speculative rows
+ * are then discarded. This gives 38 % more events per second on at.4 and 48 % on phils.6.
+ * Prefetching for waiting rows gains nothing until it is known that no successor is new.
  *
- * Where a tree is kept, a state is closed as soon as its frame is taken off, and open states
- * may be given from outside: each begins an empty stack.
+ * With a tree of open states, a state is closed when its frame is popped, and open states may
+ * be added from outside. Each of those starts on an empty stack.
  */
 #include "search/frontier/frontier.h"
 
@@ -32,34 +29,36 @@
 
 #include <assert.h>
 
-/* An open state is handed out just after it was written, member by member: read back by vector
- * instructions, it would have to be waited for. */
+/* An open state is handed out just after its members were written one by one. Vector loads
+ * would stall on those stores. */
 #ifndef __clang__
 #pragma GCC optimize("no-tree-slp-vectorize")
 #endif
 
 enum { TAKEN = 16 }; /* waiting rows that are looked up at once */
 
-/* What comes next. From LOOK the rows that are there are dropped: FRESH if any is left, which
- * was put, else BACK. FRESH is handed out: OUT; when it was fired: LOOK, or BACK if it has no
- * successors. BACK takes off frames that are done,
- * then what is on top: LOOK if rows wait there, OUT if a state has events left, or the first
- * of those given from outside. FAILED: memory ran out, as the next answer will say. */
+/* What the search does next:
+ *   LOOKUP     look up `range`; then ENTERED if a row was new, else BACKTRACK
+ *   ENTERED    hand out the state just pushed; then EXPANDING
+ *   EXPANDING  wait for its successors; then LOOKUP, or BACKTRACK if there are none
+ *   BACKTRACK  pop finished frames; then LOOKUP if rows wait, EXPANDING if the top state has
+ *              events left, or ENTERED for a state that was added from outside
+ *   FAILED     memory ran out, which the next settled() reports */
 enum phase { LOOK, FRESH, OUT, BACK, FAILED };
 
 struct frontier {
   struct frontier_config config;
   struct stack stack;
   struct rows two[2], taken; /* taken: rows taken off the stack */
-  uint32_t turn;             /* of two: where the next expansion goes */
+  uint32_t turn;             /* index in `batches` for the next expansion */
   enum phase phase;
-  struct open_range range; /* of LOOK */
-  uint32_t likely;         /* the row of it that was fired ahead, or UINT32_MAX */
-  struct open top;         /* the state just stored or begun, of FRESH */
-  uint32_t node;           /* of the top frame; TDTREE_NONE: the root, or no tree is kept */
-  uint64_t base;           /* depth of the state of the lowest frame; of the root UINT64_MAX */
-  struct node_list added;  /* from outside, */
-  uint64_t begun;          /* of them those that were begun */
+  struct open_range range; /* for LOOKUP */
+  uint32_t likely;         /* its row that was fired ahead, or UINT32_MAX */
+  struct open top;         /* the state to hand out next */
+  uint32_t node;           /* of the top frame; TDTREE_NONE for the root or without a tree */
+  uint64_t base;           /* depth of the lowest frame; UINT64_MAX for the root */
+  struct node_list added;  /* open nodes added from outside */
+  uint64_t begun;          /* how many of them have been started */
 };
 
 static void dfs_close(struct frontier *f) {
@@ -72,7 +71,7 @@ static void dfs_close(struct frontier *f) {
   budget_free(budget, BUDGET_OPEN, f, sizeof *f);
 }
 
-/* Whether the rows say of which stored state they are successors. */
+/* Sets whether rows carry the refs of their parents. */
 static void say_parents(struct frontier *f, bool has_parents) {
   f->two[0].has_parents = f->two[1].has_parents = f->taken.has_parents = has_parents;
 }
@@ -85,13 +84,13 @@ static uint64_t depth_of_top(const struct frontier *f) {
   return f->base + f->stack.frames - 1;
 }
 
-/* All but the root's. */
+/* The number of frames, not counting the root's. */
 static uint64_t frames_of_states(const struct frontier *f) {
   bool root = f->base == UINT64_MAX && f->stack.frames > 0;
   return f->stack.frames - root;
 }
 
-/* The state of a new frame, which is in f->top, is the next to expand. */
+/* Pushes a frame for the state in f->top and makes it the next to expand. */
 static bool enter(struct frontier *f, const struct ts_edge *edge, uint64_t name) {
   struct search_figures *figures = f->config.figures;
   if (!stack_push(&f->stack, edge, f->top.row, name))
@@ -145,7 +144,7 @@ static struct frontier *dfs_open(const struct frontier_config *config) {
   return NULL;
 }
 
-/* Rows [from, n) are to be looked up next. */
+/* Schedules rows [from, n) for look-up. */
 static void set_look(struct frontier *f, struct rows *rows, uint32_t from) {
   f->range = (struct open_range){rows, from, rows->batch.n, .ask = OPEN_FIRST,
                                  .depth = depth_of_top(f) + 1};
@@ -153,7 +152,8 @@ static void set_look(struct frontier *f, struct rows *rows, uint32_t from) {
   f->phase = from < rows->batch.n ? LOOK : BACK;
 }
 
-/* The state on top, for the listener; of the root and of one that is not there no row. */
+/* The top state, for the listener. Its row is NULL for the root, or if the vector was not
+ * kept. */
 static struct open top_of(const struct frontier *f) {
   struct open top = {.number = number_of_top(f), .name = stack_name(&f->stack)};
   if (top.number != STORE_NONE && stack_has_state(&f->stack))
@@ -167,14 +167,14 @@ static bool tell_left(const struct frontier *f) {
   return top.number == STORE_NONE || listener->left(listener->context, &top);
 }
 
-/* Rows that were stored before. */
+/* Shows the listener a range that was looked up. */
 static bool tell_found(const struct frontier *f, const struct open_range *range) {
   const struct frontier_listener *listener = f->config.listener;
   const struct open top = top_of(f);
   return range->from == range->to || listener->found(listener->context, &top, range);
 }
 
-/* The frame on top is done. */
+/* Pops the finished top frame and closes its node, if it has one. */
 static bool leave(struct frontier *f) {
   uint32_t node = f->node;
   if (f->config.listener != NULL && !tell_left(f))
@@ -186,7 +186,7 @@ static bool leave(struct frontier *f) {
   return tdtree_shut(f->config.tree, &node, 1);
 }
 
-/* The rows that wait on top. */
+/* Takes waiting rows off the top of the stack and schedules them for look-up. */
 static void take_waiting(struct frontier *f) {
   struct rows *rows = &f->taken;
   uint64_t number = number_of_top(f), name = stack_name(&f->stack);
@@ -198,7 +198,7 @@ static void take_waiting(struct frontier *f) {
   set_look(f, rows, 0);
 }
 
-/* The next of the states given from outside, at the bottom of an empty stack. */
+/* Pushes the next state that was added from outside onto the empty stack. */
 static bool begin_added(struct frontier *f) {
   struct open *top = &f->top;
   uint32_t node = f->added.at[f->begun++];
@@ -213,7 +213,7 @@ static bool begin_added(struct frontier *f) {
   return enter(f, &edge, STORE_NONE);
 }
 
-/* Frames that are done are taken off, down to something that is not. */
+/* Pops finished frames until there is work to do. */
 static __attribute__((noinline)) void go_back(struct frontier *f) {
   enum stack_top top = STACK_FRAME;
   while (f->phase == BACK && (top = stack_top(&f->stack)) == STACK_FRAME)
@@ -243,7 +243,7 @@ static bool dfs_ready(struct frontier *f, bool flush, struct open_range *range) 
   return true;
 }
 
-/* The state of row i, a successor of the top frame's, is to become the top. */
+/* Fills f->top from row i, a successor of the top frame's state. */
 static void set_top(struct frontier *f, const struct rows *rows, uint32_t i) {
   const struct ts_edge *edge = &rows->batch.edge[i];
   struct open *top = &f->top;
@@ -259,7 +259,7 @@ static void set_top(struct frontier *f, const struct rows *rows, uint32_t i) {
   top->of_few = open_is_of_few(edge);
 }
 
-/* The same as enter(), and the listener hears of it. */
+/* Notifies the listener of row i and then enters it. */
 static bool enter_told(struct frontier *f, const struct rows *rows, uint32_t i) {
   const struct frontier_listener *listener = f->config.listener;
   const struct open top = top_of(f);
@@ -272,7 +272,7 @@ static bool enter_told(struct frontier *f, const struct rows *rows, uint32_t i) 
   return true;
 }
 
-/* Of the rows looked up the first that is not there was put and is next, the others wait. */
+/* The first new row of the range was inserted and is entered; the other new rows wait. */
 static bool dfs_settled(struct frontier *f, const struct open_range *range) {
   struct rows *rows = range->rows;
   uint32_t first = range->first;
@@ -341,7 +341,7 @@ static uint64_t dfs_path(const struct frontier *f, struct ts_event *event) {
   return stack_path(&f->stack, event);
 }
 
-/* Nothing is asked of the store, and no name is needed. */
+/* The stack does not depend on the store, so a migration only invalidates the parents' refs. */
 
 static uint64_t dfs_move_needs(const struct frontier *f, const struct store_kind *to) {
   (void)f;
@@ -373,18 +373,17 @@ static bool dfs_use(struct frontier *f, const struct store_kind *kind,
   return true;
 }
 
-/* Then all there is is on the stack. */
 /* The rows of the state fired last. */
 static struct rows *last_rows(struct frontier *f) {
   return &f->two[f->turn ^ 1];
 }
 
-/* Also with rows that were not looked up yet: on the way down there are always some. */
+/* Rows that await their look-up are saved too, since a descending search always has some. */
 static bool dfs_rests(const struct frontier *f) {
   return f->phase == BACK || (f->phase == LOOK && f->range.rows == &f->two[f->turn ^ 1]);
 }
 
-/* Where the store changed names are not what they were, and rows have no parents any more. */
+/* has_parents is saved because a migration clears it. */
 static bool dfs_pass(struct frontier *f, struct sink *sink) {
   bool has_parents = f->taken.has_parents;
   sink_pass(sink, &f->node, sizeof f->node);

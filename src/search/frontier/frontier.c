@@ -1,4 +1,4 @@
-/* frontier.c - the list of orders, and what each must have. */
+/* frontier.c - the list of orders, and the functions that each trait requires. */
 #include "search/frontier/frontier.h"
 
 #include "base/seam.h"

@@ -1,20 +1,19 @@
-/* frontier.h - which open state next, and which successors are asked for now.
+/* frontier.h - the interface of search orders: which open state is expanded next, and when its
+ * successors are looked up.
  *
- * The engine fires events and asks the store; an order decides in which
- * sequence. It hands out open states to be expanded, takes over the rows of their
- * successors, and offers ranges of rows when it is time to ask about them:
- * breadth-first lets them gather across states, depth-first asks about those of one
- * state. The store's answers come back. All memory that grows with the search is here, in
- * BUDGET_OPEN.
+ * The engine fires events and queries the store; an order decides the sequence. It hands out
+ * open states (next), receives their successors as rows (push), offers ranges of rows for
+ * look-up (ready) and receives the store's answers (settled). Breadth-first search gathers rows
+ * across states, while depth-first search looks up those of one state at a time. The open
+ * states are held here, in BUDGET_OPEN.
  *
- * The initial states are the successors of a root that is no state: the first
- * state handed out has the number STORE_NONE, and the events of its rows are
- * { TS_NONE, which }.
+ * The initial states are the successors of a virtual root. It is handed out first, with the
+ * number STORE_NONE, and the event to initial state i is { TS_NONE, i }.
  *
- * An order is one file without a header that exports one constant frontier_kind, and a line
- * in kinds.def. What it can do it declares by its traits; each function says with which of
- * them it goes, and all others every order must have (frontier.c). No order asks the store
- * itself, or counts what was answered.
+ * An order is one file without a header that exports a constant frontier_kind, plus a line in
+ * kinds.def. Its traits declare what it can do. A function whose comment names a trait is
+ * present exactly with that trait; all others are required (frontier.c). An order never looks
+ * states up or counts the answers itself.
  */
 #ifndef CAIRN_SEARCH_FRONTIER_FRONTIER_H
 #define CAIRN_SEARCH_FRONTIER_FRONTIER_H
@@ -25,67 +24,65 @@
 
 #include "base/sink.h"
 
-/* Whoever follows the path of a depth-first order. Each function is false if memory ran out. */
+/* Observes the stack of a depth-first order. Each function returns false if memory ran out. */
 struct frontier_listener {
   void *context;
-  /* Row i, a successor of the state on top (row NULL: of the root), was new and becomes the
-   * top. *keep, at first false: its state is wanted when it is left. */
+  /* Row i, a successor of `top` (of the root if top->row is NULL), is new and is being pushed.
+   * Set *keep, initially false, to get its state vector in left(). */
   bool (*entered)(void *context, const struct open *top, const struct rows *, uint32_t i,
                   bool *keep);
-  /* Rows of the range, the same, were looked up; those that were stored before (STORE_OLD, but
-   * for the row `first`) are of interest. */
+  /* The range, successors of `top`, was looked up. The rows with STORE_OLD, except
+   * range->first, lead to states that were already stored. */
   bool (*found)(void *context, const struct open *top, const struct open_range *);
-  /* All is done below the state on top, which comes off next. Its row is NULL, unless it was to
-   * be kept. */
+  /* The search backtracks from `top`. top->row may be NULL unless entered() set *keep. */
   bool (*left)(void *context, const struct open *top);
 };
 
 struct frontier_config {
   const struct ts_shape *shape;
   const struct store_kind *store_kind;
-  struct store_work *store; /* to get states back from */
+  struct store_work *store; /* for retrieving stored states */
   struct budget *budget;
-  uint64_t *truncated;            /* for the batches, or NULL */
-  uint8_t *reached, *endless;     /* the same */
-  int32_t (*tick)(void *context); /* the same */
-  /* Memory ran out: true if the states have moved to a store that takes less meanwhile, so
-   * that it may be asked for again. Calls move, moved and use. */
+  uint64_t *truncated; /* copied into each batch, like the next three; or NULL */
+  uint8_t *reached, *endless;
+  int32_t (*tick)(void *context);
+  /* Called when memory runs out. Returns true if the states migrated to a smaller store, so
+   * that the allocation is worth retrying. It calls the order's move(), moved() and use(). */
   bool (*relieve)(void *context);
   void *context;
-  struct search_figures *figures; /* of the worker; an order keeps depth and peak.open */
-  struct tdtree *tree;            /* the numbers of states are its nodes, and it is to be told
-                                   * of closings; NULL: numbers are the order of discovery */
-  bool begun;                     /* all that is open will be added */
-  const struct measure *measure;  /* of orders with FRONTIER_MEASURED */
-  bool tells_by;                  /* open states must come with `by` */
-  bool names;                     /* the store can make use of rows that have parents */
-  bool is_led;                    /* levels begin only by turn() */
-  bool forgets; /* states may leave the store, and their names be used again */
+  struct search_figures *figures; /* the worker's; the order maintains depth and peak.open */
+  /* State numbers are nodes of this tree, in which the order must close them. NULL: states are
+   * numbered in order of discovery. */
+  struct tdtree *tree;
+  bool begun;                    /* the open states will come through add() */
+  const struct measure *measure; /* for FRONTIER_MEASURED */
+  bool tells_by;                 /* next() must fill in the discovering action */
+  bool names;                    /* the store benefits from rows.parent */
+  bool is_led;                   /* only turn() starts a new level */
+  bool forgets;                  /* states may be deleted and their refs reused */
   uint64_t parameter[2];
   uint64_t seed;
-  const struct frontier_listener *listener; /* of orders with FRONTIER_PATH; or NULL */
+  const struct frontier_listener *listener; /* for FRONTIER_PATH; or NULL */
 };
 
 enum frontier_traits {
-  FRONTIER_SHORTEST = 1, /* states are found in the order of their depth, as the search sees
-                          * it */
-  FRONTIER_TREE = 2,     /* needs a tree of open states */
-  FRONTIER_MEASURED = 4, /* goes by the value of an expression of the user's */
-  /* Open states are a path, their depths count it, and the events of each are followed one
-   * by one in the order in which they were fired. */
+  FRONTIER_SHORTEST = 1, /* discovers states in order of depth */
+  FRONTIER_TREE = 2,     /* needs the tree of open states */
+  FRONTIER_MEASURED = 4, /* sorts by the value of a user's expression */
+  /* The open states form a path, whose length is the depth, and the events of each state are
+   * followed one by one in firing order. */
   FRONTIER_STACK = 8,
-  FRONTIER_PATH = 16,      /* knows the events that lead to what it has in hand, tree or not */
-  FRONTIER_AHEAD = 32,     /* before it asks, it knows which state is most likely next */
-  FRONTIER_GATHERS = 64,   /* many rows are asked about together: the store's memory for each is
-                            * fetched when it was fired */
-  FRONTIER_NUMBERED = 128, /* without a tree: open are the states from a certain number on */
-  FRONTIER_MOVES = 256,    /* the states may move to another store meanwhile */
-  FRONTIER_LEVELS = 512,   /* counts levels */
-  FRONTIER_COUNTED = 1024, /* goes by the counters that an open state completes */
-  FRONTIER_PUTS_BACK = 2048 /* events for which there is no room are fired again later */
+  FRONTIER_PATH = 16,       /* knows the path to the current state without a tree */
+  FRONTIER_AHEAD = 32,      /* can expand the likely next state speculatively */
+  FRONTIER_GATHERS = 64,    /* batches look-ups, so rows are prefetched when fired */
+  FRONTIER_NUMBERED = 128,  /* without a tree, the open states are a range of numbers */
+  FRONTIER_MOVES = 256,     /* allows migration to another store */
+  FRONTIER_LEVELS = 512,    /* counts levels */
+  FRONTIER_COUNTED = 1024,  /* sorts by the pseudo-root gain (forget/gain.c) */
+  FRONTIER_PUTS_BACK = 2048 /* drops rows that do not fit and fires them again later */
 };
 
-/* Hashes that may be prefetched, at most. */
+/* The most hashes that soon() returns. */
 #define FRONTIER_SOON 16u
 
 struct frontier;
@@ -93,104 +90,103 @@ struct frontier;
 struct frontier_kind {
   const char *name, *summary;
   unsigned traits;
-  const char *strategy;  /* which states are forgotten first where the user does not say, as
-                          * measured (docs/benchmarks/forgetting.md); NULL: STRATEGY_DEFAULT */
-  const char *argument;  /* what follows the name and a colon: "W"; NULL: nothing does */
-  uint32_t n_parameters; /* numbers after the colon: exactly that many */
+  /* The default replacement strategy for state caching in this order (measured in
+   * docs/benchmarks/forgetting.md). NULL means STRATEGY_DEFAULT. */
+  const char *strategy;
+  const char *argument;  /* the help text after "name:", such as "W"; or NULL */
+  uint32_t n_parameters; /* the exact count of numbers after the colon */
 
   /* NULL if the budget is exhausted. */
   struct frontier *(*open)(const struct frontier_config *);
   void (*close)(struct frontier *);
 
-  /* Rows about which it is time to ask, of all that push() took over; false: none. `flush`: do
-   * not wait for more to gather. */
+  /* Selects pushed rows that should be looked up now; returns false if there are none. With
+   * `flush`, it does not wait for a full batch. */
   bool (*ready)(struct frontier *, bool flush, struct open_range *);
-  /* They are answered, all that are at all: range->to is less than what ready() said where an
-   * error or a limit ends the search. Of PUT those that are STORE_NEW become open. When all
-   * rows of a state that was fired whole are answered, it is closed: where a tree is kept, with
-   * tdtree_shut(). False if memory ran out. */
+  /* Receives the answers for a range from ready(). range->to has been lowered if an error or a
+   * limit ended the search. Rows that were inserted as STORE_NEW become open. A fully fired
+   * state is closed once all its rows are answered, with tdtree_close_nodes() if there is a
+   * tree. False if memory ran out. */
   bool (*settled)(struct frontier *, const struct open_range *);
 
-  /* The next state to expand, asked when nothing is ready; false: none is left. */
+  /* Gives the next state to expand, or false if none is left. Called when no rows are ready. */
   bool (*next)(struct frontier *, struct open *);
-  /* Rows [from, n) of open->into are successors of that state, with hashes. Not
-   * `done`: the batch was full, and open->cursor says where to go on, when these rows are
-   * settled: next() gives the same state again then. There may be no rows at all: then it is
-   * closed here. False if memory ran out. */
+  /* Receives the hashed successors of that state: rows [from, n) of open->into. Unless `done`,
+   * the batch was full, and next() will give the same state again, from open->cursor on, once
+   * these rows are settled. A finished state without rows is closed here. False if memory ran
+   * out. */
   bool (*push)(struct frontier *, const struct open *, uint32_t from, bool done);
-  /* A further open state, where a tree is kept: when next() has found none, or at the
-   * beginning. False if memory ran out. */
+  /* Adds an open node of the tree, at the start or after next() has returned false. False if
+   * memory ran out. */
   bool (*add)(struct frontier *, uint32_t node);
 
-  /* With FRONTIER_AHEAD: row i of a range of OPEN_FIRST is most likely next: fills *open, so
-   * that it may be fired into open->into while the store's answers are on their way. If it does
-   * come next, it comes with `ahead` set and these rows. */
+  /* With FRONTIER_AHEAD: row i of an OPEN_FIRST range is probably the next state. Fills *open,
+   * so that it can be fired into open->into while the look-up waits for memory. If the guess is
+   * right, next() gives the state with `ahead` set and those rows. */
   void (*likely)(struct frontier *, const struct open_range *, uint32_t i, struct open *);
-  /* The same: none of the range is. Hashes of rows that will be looked up soon; how many. */
+  /* With FRONTIER_AHEAD, when no row of the range seems new: writes the hashes of the rows that
+   * will be looked up next, for prefetching, and returns their count. */
   uint32_t (*soon)(const struct frontier *, uint64_t hash[FRONTIER_SOON]);
 
-  /* Whether no row is in hand and no state expanded in part; *first: the states from this
-   * number on are open, and all others closed. With FRONTIER_NUMBERED. */
+  /* With FRONTIER_NUMBERED: true if no row is pending and no state is partly expanded. The
+   * states from *first on are then open, and all others closed. */
   bool (*idle)(const struct frontier *, uint64_t *first);
-  /* The same while a state is expanded: states whose names in the store are not below this
-   * one are open; STORE_NONE: that is not known. */
+  /* With FRONTIER_NUMBERED, during an expansion: a ref from which on all states are open, or
+   * STORE_NONE if that is unknown. */
   uint64_t (*first_open)(const struct frontier *);
 
-  /* The events that lead to the parent of the rows last ready or pushed, the first one
-   * naming the initial state: returns how many, and writes them unless `event` is
-   * NULL. With FRONTIER_PATH. */
+  /* With FRONTIER_PATH: returns the number of events that lead to the parent of the rows last
+   * pushed or made ready, and writes them unless `event` is NULL. The first one names the
+   * initial state. */
   uint64_t (*path)(const struct frontier *, struct ts_event *event);
 
-  /* Expanding this node, which waits, gains so much more than was said so far, which is 0 at
-   * first (forget/gain.c). With FRONTIER_COUNTED. */
+  /* With FRONTIER_COUNTED: adds `more` to the gain of a waiting node, which starts at 0
+   * (forget/gain.c). */
   void (*counted)(struct frontier *, uint32_t node, int32_t more);
 
-  /* With FRONTIER_MOVES, these four. Bytes that `move` to a store of this kind would take
-   * now. */
+  /* These four go with FRONTIER_MIGRATES. The first returns the bytes that the order would need
+   * for a migration to this kind of store. */
   uint64_t (*move_needs)(const struct frontier *, const struct store_kind *to);
-  /* The states are about to move to a store of this kind: gets ready for that, as long as
-   * the old store can be asked. False: it cannot be done, and nothing happened; if memory
-   * ran out, `moved` says so. Asked between two expansions, or when the store has answered
-   * rows not settled yet. */
+  /* Prepares for a migration while the old store can still be read. Returns false, with nothing
+   * changed, if the order cannot migrate; a lack of memory is reported later, by moved().
+   * Called between two expansions, or between the store's answers and settled(). */
   bool (*move)(struct frontier *, const struct store_kind *to);
-  /* A state went to the new store. False if memory ran out. */
+  /* Called for each state that has migrated. False if memory ran out. */
   bool (*moved)(struct frontier *, uint64_t old_ref, uint64_t ref, const uint8_t *row,
                 uint32_t length);
-  /* All went, and the search goes on with this store (or the move failed, and it ends). False
-   * if open states were lost because memory ran out in `move`. */
+  /* Switches to the new store after the migration, even a failed one that ends the search.
+   * False if move() ran out of memory and lost open states. */
   bool (*use)(struct frontier *, const struct store_kind *, struct store_work *);
 
-  /* Whether nothing is in hand: no row, no state expanded in part, the root included. Then it
-   * may be saved. */
+  /* True if the order can be saved now: no row is pending, and no state or root is partly
+   * expanded. */
   bool (*rests)(const struct frontier *);
-  /* Saves what it knows, or loads it into one that was just opened. False if memory ran out, or
-   * the sink refused; it can only be closed then. */
+  /* Saves the order, or loads it into one that was just opened. False if memory ran out or the
+   * file was refused; the order can then only be closed. */
   bool (*pass)(struct frontier *, struct sink *);
 
-  /* Brings the figures that only this order knows up to date: open, and level, which is not
-   * `known` without FRONTIER_LEVELS. */
+  /* Updates the statistics that only the order knows: `open` and `level`. Without
+   * FRONTIER_LEVELS, level.known is false. */
   void (*report)(const struct frontier *, struct search_figures *);
-  /* With FRONTIER_LEVELS and is_led: the states that are open, if any, become the next level.
-   * False if memory ran out. Such an order also accepts rows in settled() that are not its own.
-   */
+  /* With FRONTIER_LEVELS and external_levels: makes the open states, if any, the next level.
+   * False if memory ran out. Such an order also accepts foreign rows in settled(). */
   bool (*turn)(struct frontier *);
-  /* Hands over the widths of the levels (an array of *bytes bytes from BUDGET_OPEN), or
-   * NULL. With FRONTIER_LEVELS. */
+  /* With FRONTIER_LEVELS: returns the widths of the levels, or NULL. The caller then owns the
+   * array, *bytes bytes of BUDGET_OPEN. */
   uint64_t *(*widths)(struct frontier *, size_t *bytes);
 };
 
-/* Every kind, ended by NULL; the first is the default. */
+/* All orders, NULL-terminated; the first is the default. */
 extern const struct frontier_kind *const frontier_kinds[];
 
-/* The function that a kind has although its traits do not say so, or lacks; or NULL. */
+/* The name of a function whose presence or absence contradicts the kind's traits, or NULL. */
 const char *frontier_broken(const struct frontier_kind *);
 
-/* The kind that a name, or a name with ":" and more, means, or this very name; NULL: no such
- * kind. */
+/* Finds an order by its full name, or else by the part before ":". NULL if there is none. */
 const struct frontier_kind *frontier_by_name(const char *name);
 
-/* For orders: room for `capacity` rows of the shape, whose batch notes what the search asked
- * for. False if the budget is exhausted. */
+/* For orders: allocates `capacity` rows and connects their batch to the search's coverage
+ * arrays and tick. False if the budget is exhausted. */
 static inline bool frontier_rows_open(struct rows *rows, const struct frontier_config *config,
                                       uint32_t capacity) {
   if (!rows_open(rows, config->shape, config->budget, capacity))
@@ -204,7 +200,7 @@ static inline bool frontier_rows_open(struct rows *rows, const struct frontier_c
   return true;
 }
 
-/* For orders: what is known of a node, into *open. */
+/* For orders: fills in a node's number, depth and discovering event. */
 static inline void frontier_name_node(const struct tdtree *tree, uint32_t node,
                                       struct open *open) {
   const struct tdtree_node *at = tdtree_at(tree, node);
@@ -214,7 +210,8 @@ static inline void frontier_name_node(const struct tdtree *tree, uint32_t node,
   open->of_few = (at->flags & TDTREE_OF_FEW) != 0;
 }
 
-/* The same, and its state, into a row of the shape's stride. */
+/* Like frontier_describe_node(), and also copies the state into `row`, of the shape's
+ * stride. */
 static inline void frontier_open_node(const struct tdtree *tree, uint32_t node, uint8_t *row,
                                       struct open *open) {
   frontier_name_node(tree, node, open);
@@ -222,7 +219,7 @@ static inline void frontier_open_node(const struct tdtree *tree, uint32_t node, 
   open->length = tdtree_state(tree, node, row);
 }
 
-/* The same: the root, from this event on. */
+/* For orders: fills in the virtual root, to be fired from `cursor` on. */
 static inline void frontier_open_root(struct open *open, struct ts_event cursor) {
   open->number = open->name = STORE_NONE;
   open->depth = UINT64_MAX;

@@ -1,21 +1,19 @@
-/* levels.c - a stack of levels: breadth-first, depth-first, and what is between.
+/* levels.c - a stack of levels, for the orders between breadth-first and depth-first.
  *
- * After Evangelista and Kristensen ("Search-order independent state space caching", section
- * 5.1). Open states are in levels, each after the one its states came from. The states
- * of the top level are expanded in their order, and what is new goes to the level above
- * it. When that one is full, or the top one done, it becomes the top; when a level is
- * done and has none above it, the search returns to the one below, whose first state may
- * be partially expanded. How many states a level takes makes the order: bbfs.c, alt.c.
+ * After Evangelista and Kristensen, "Search-order independent state space caching", section
+ * 5.1. The states of the top level are expanded in sequence, and their new successors fill the
+ * next level. That one becomes the top when it is full or the current level is finished. If a
+ * finished level has no next one, the search returns to the level below, whose first state may
+ * be partly expanded. The width of the levels determines the order (bbfs.c, alt.c).
  *
- * Levels follow each other in one array of nodes, so the array ends with the level
- * being filled; a level that is done gives its place to the one above it.
+ * All levels share one array of nodes, which ends with the level being filled. A finished level
+ * is overwritten by the next one.
  *
- * Rows gather across states while there is certainly room for all of them in the next
- * level, so only those of the state fired last can be too many. What is too many is
- * dropped, and fired again when the level's turn is back, unless it is stored already (to
- * which no level matters): rows without room are passed, up to the first that is not there.
- * This spares keeping rows on the stack, as dfs.c does, and a state whose last new successor
- * was found is closed at once.
+ * Rows are gathered across states only while all of them are sure to fit in the next level, so
+ * only those of the last state fired can overflow it. Overflowing rows are skipped as long as
+ * their states are already stored. From the first new one on they are dropped, and fired again
+ * when the search returns to the level. Unlike in dfs.c, no rows need to be kept on the stack,
+ * and a state is closed as soon as its last new successor has been found.
  */
 #include "search/frontier/levels.h"
 
@@ -30,29 +28,29 @@
 #define EVERYTHING ((struct ts_event){TS_NONE, TS_NONE})
 
 struct level {
-  uint64_t begin, head;          /* first item, and the first that is not done */
-  struct ts_event cursor, noted; /* of the first */
+  uint64_t begin, head;          /* first item; first unfinished item */
+  struct ts_event cursor, noted; /* of the item at `head`; see struct open */
 };
 
 struct frontier {
   struct frontier_config config;
   struct rows rows;
   uint32_t enough;
-  uint32_t looked_up; /* rows that were */
-  bool passing;       /* the level is full, and rows up to pass_end are being passed */
+  uint32_t looked_up; /* rows answered so far */
+  bool passing;       /* the next level is full; stored rows up to skip_end are skipped */
   uint32_t pass_end;
   struct node_list items;
   struct level *level;
   uint64_t n_levels, room;
-  uint64_t next_begin; /* of the level being filled; the end of the top one */
+  uint64_t next_begin; /* start of the level being filled, and end of the top one */
   uint64_t fired;      /* the next item to fire */
-  bool partial;        /* it was fired in part, up to part_end */
+  bool partial;        /* that item was fired only up to part_end */
   struct ts_event part_end;
   bool root_done;
   struct ts_event root_cursor;
-  levels_width *width; /* above a depth; NULL: any number */
+  levels_width *width; /* NULL: unbounded */
   uint8_t *row;
-  uint32_t hot; /* the node whose state is in row, or TDTREE_NONE */
+  uint32_t hot; /* the node whose state is in `row`, or TDTREE_NONE */
   uint32_t hot_length;
   uint64_t hot_raw;
   uint64_t open;
@@ -89,7 +87,7 @@ static inline struct level *top(const struct frontier *f) {
   return &f->level[f->n_levels - 1];
 }
 
-/* How many states the level being filled takes yet. */
+/* How many more states fit in the level being filled. */
 static uint64_t room_above(const struct frontier *f) {
   if (f->n_levels == 0 || f->width == NULL)
     return UINT64_MAX;
@@ -120,7 +118,7 @@ bool levels_ready(struct frontier *f, bool flush, struct open_range *range) {
   return true;
 }
 
-/* Room for one level more: entering one never fails. */
+/* Reserves space for one more level, so that enter_level() cannot fail. */
 static bool make_room(struct frontier *f) {
   if (f->n_levels < f->room)
     return true;
@@ -150,7 +148,7 @@ static void enter_level(struct frontier *f) {
     f->config.figures->peak.stack = f->n_levels;
 }
 
-/* The top level is done and nothing came of it that is still open. */
+/* Pops the top level, which is finished and has no open successors. */
 static void leave_level(struct frontier *f) {
   f->items.n = f->next_begin = top(f)->begin;
   f->n_levels--;
@@ -169,7 +167,7 @@ static bool append(struct frontier *f, uint32_t node) {
   return true;
 }
 
-/* Closes the first states of the top level, up to `end`, which becomes the first. */
+/* Closes the top level's states before `end`, which becomes its head. */
 static bool shut_until(struct frontier *f, uint64_t end) {
   struct level *level = top(f);
   uint64_t n = end - level->head;
@@ -182,8 +180,8 @@ static bool shut_until(struct frontier *f, uint64_t end) {
   return fine;
 }
 
-/* Rows from `from` on have no room: the state fired last, from which they all came, is
- * taken up again there. */
+/* The rows from `from` on do not fit. All come from the last state fired, so its cursor is
+ * rewound to the first of them. */
 static bool put_back(struct frontier *f, uint32_t from) {
   struct ts_event cursor = f->rows.batch.edge[from].event;
   struct ts_event noted = f->partial ? f->part_end : EVERYTHING;
@@ -197,7 +195,7 @@ static bool put_back(struct frontier *f, uint32_t from) {
   return fine;
 }
 
-/* Of the rows those before `done` are done with, and the others have no room. */
+/* Ends a batch: the rows before `done` were handled, and the others did not fit. */
 static bool finish(struct frontier *f, uint32_t done) {
   uint32_t n = f->rows.batch.n;
   bool fine = true, full = f->n_levels > 0 && room_above(f) == 0;
@@ -214,7 +212,7 @@ static bool finish(struct frontier *f, uint32_t done) {
   return fine;
 }
 
-/* The state of row i will be the next to expand: it need not be got back. */
+/* Keeps the state of row i, the next to be expanded, to save fetching it from the store. */
 static void keep_hot(struct frontier *f, uint32_t i) {
   const struct rows *rows = &f->rows;
   f->hot = tdtree_node(rows->number[i]);
@@ -244,8 +242,7 @@ bool levels_settled(struct frontier *f, const struct open_range *range) {
   return f->passing || finish(f, n);
 }
 
-/* Nodes were taken where they were free, so those of a wide level are not all side by
- * side: asks for one of the next. */
+/* Nodes are recycled, so those of a wide level are scattered. Prefetches an upcoming one. */
 static inline void prefetch_node(const struct frontier *f) {
   enum { AHEAD = 8 };
   if (f->fired + AHEAD < f->next_begin)
@@ -296,7 +293,7 @@ bool levels_push(struct frontier *f, const struct open *open, uint32_t from, boo
   f->partial = !done;
   f->part_end = open->cursor;
   if (!done) {
-    if (n == 0) { /* nothing but faults */
+    if (n == 0) { /* the batch held only model errors */
       top(f)->cursor = open->cursor;
       f->partial = false;
     }

@@ -1,10 +1,11 @@
-/* levels.h - a stack of levels of open states: what bbfs and alt share. See levels.c. */
+/* levels.h - a stack of levels of open states, shared by the orders bbfs and alt. See
+ * levels.c. */
 #ifndef CAIRN_SEARCH_FRONTIER_LEVELS_H
 #define CAIRN_SEARCH_FRONTIER_LEVELS_H
 
 #include "search/frontier/frontier.h"
 
-/* How many states the level above one of this depth takes, from the order's parameters. */
+/* The most states that the level after this depth may hold, given the order's parameters. */
 typedef uint64_t levels_width(const uint64_t *parameter, uint64_t depth);
 
 /* As in struct frontier_kind. */
@@ -19,7 +20,7 @@ bool levels_rests(const struct frontier *);
 bool levels_pass(struct frontier *, struct sink *);
 void levels_report(const struct frontier *, struct search_figures *);
 
-/* All functions of a kind but open. */
+/* Initialises all functions of a frontier_kind except open. */
 #define LEVELS_FUNCTIONS                                                                       \
   .close = levels_close, .ready = levels_ready, .settled = levels_settled,                     \
   .next = levels_next, .push = levels_push, .add = levels_add, .rests = levels_rests,          \

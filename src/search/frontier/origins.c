@@ -1,7 +1,7 @@
-/* origins.c - the ring of actions, and how it grows. */
+/* origins.c - the growing ring buffer of discovering actions. See origins.h. */
 #include "search/frontier/origins.h"
 
-enum { FIRST_ROOM = 1024 }; /* more than any range has rows */
+enum { FIRST_ROOM = 1024 };
 
 static size_t bytes_of(const struct origins *o, uint64_t room) {
   return room * (o->wide ? sizeof(uint32_t) : sizeof(uint16_t));
@@ -20,7 +20,7 @@ void origins_free(struct origins *o) {
   o->at = NULL;
 }
 
-/* What is kept of an edge. */
+/* Encodes an edge as an entry. */
 static inline uint32_t kept(const struct ts_edge *edge, uint32_t none) {
   return (edge->event.action & none) | (open_is_of_few(edge) ? none + 1 : 0);
 }
@@ -32,7 +32,7 @@ static void set(struct origins *o, uint64_t i, uint32_t action) {
     ((uint16_t *)o->at)[i & (o->room - 1)] = (uint16_t)action;
 }
 
-/* Room for `open` actions, those from `head` on stay. */
+/* Enlarges the ring to hold `open` entries, and keeps those from `head` on. */
 static bool grow(struct origins *o, uint64_t head, uint64_t open) {
   struct origins more = *o;
   while (more.room < open)
@@ -47,8 +47,8 @@ static bool grow(struct origins *o, uint64_t head, uint64_t open) {
   return true;
 }
 
-/* The actions of rows that are not new are written, too, and then over them: a branch could
- * not be predicted. */
+/* Every row's action is written, and overwritten if the row is not new, because a branch would
+ * be unpredictable. */
 bool origins_add(struct origins *o, const struct open_range *range, uint64_t head) {
   const struct rows *rows = range->rows;
   const struct ts_edge *edge = rows->batch.edge;

@@ -1,9 +1,9 @@
-/* priority.c - the open state with the least key comes first: what best, counted and random
- * share.
+/* priority.c - orders that expand the open state with the lowest key first.
  *
- * The key is what an expression is in the state, or drawn when the state is found, and among
- * equals the older comes first; or what was counted, which changes, in buckets. A state is
- * expanded whole, its successors are one batch.
+ * A measured or random key is fixed when the state is discovered; these keys go into a heap,
+ * where ties go to the older state. Pseudo-root gains change while a state waits, and go into a
+ * bucket queue. Each state is fully expanded before the next, and its successors form one
+ * batch.
  */
 #include "search/frontier/priority.h"
 
@@ -17,10 +17,10 @@ struct frontier {
   struct frontier_config config;
   struct rows rows;
   struct heap heap;
-  struct buckets buckets; /* in its place where keys are counted */
+  struct buckets buckets; /* replaces the heap for PRIORITY_COUNTED */
   uint32_t node;          /* being expanded, or TDTREE_NONE */
   bool done;              /* all of its events were fired */
-  struct ts_event cursor; /* else the first that was not */
+  struct ts_event cursor; /* otherwise the first unfired event */
   bool root_done;
   uint8_t *row;
   uint64_t random; /* state of the generator */

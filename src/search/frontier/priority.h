@@ -1,11 +1,11 @@
-/* priority.h - open states by a key: what best, counted and random share. See priority.c. */
+/* priority.h - a priority queue of open states, shared by the orders best, best:pseudo-root and
+ * random. See priority.c. */
 #ifndef CAIRN_SEARCH_FRONTIER_PRIORITY_H
 #define CAIRN_SEARCH_FRONTIER_PRIORITY_H
 
 #include "search/frontier/frontier.h"
 
-/* Where the key of a state comes from: what the measure says, a random number, or how many
- * events are still to come to it. */
+/* The source of a state's key: the user's measure, a random number, or the pseudo-root gain. */
 enum priority_key { PRIORITY_MEASURED, PRIORITY_DRAWN, PRIORITY_COUNTED };
 
 /* As in struct frontier_kind. */
@@ -21,7 +21,7 @@ bool priority_rests(const struct frontier *);
 bool priority_pass(struct frontier *, struct sink *);
 void priority_report(const struct frontier *, struct search_figures *);
 
-/* All functions of a kind but open, and counted of those that have it. */
+/* Initialises all functions of a frontier_kind except open and counted. */
 #define PRIORITY_FUNCTIONS                                                                     \
   .close = priority_close, .ready = priority_ready, .settled = priority_settled,               \
   .next = priority_next, .push = priority_push, .add = priority_add, .rests = priority_rests,  \

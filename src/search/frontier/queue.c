@@ -1,7 +1,7 @@
-/* queue.c - blocks of items, of which the first is read and the last written.
+/* queue.c - a linked list of blocks; items are read from the first and written to the last.
  *
- * Blocks begin small and become larger as there are more of them, so that a small
- * search takes little and a large one seldom asks. An item is never in two blocks.
+ * Blocks start small and double in size, so a small search takes little memory and a large one
+ * seldom allocates. An item never spans two blocks.
  */
 #include "search/frontier/queue.h"
 
@@ -16,9 +16,10 @@
 struct queue_block {
   struct queue_block *next;
   size_t bytes;
-  uint8_t *end; /* of what was written, once the next block is in use */
+  uint8_t *end; /* of the items; set once the next block is in use */
 };
 
+/* Chooses what an item holds. False if the budget is exhausted. */
 static bool keep(struct queue *q, enum queue_keeps keeps, const struct ts_shape *shape) {
   q->keeps = keeps;
   q->room = keeps == QUEUE_NODES ? sizeof(uint32_t) : sizeof(uint64_t);
@@ -80,7 +81,7 @@ static struct queue_block *new_block(struct queue *q) {
   if (!block) {
     bytes = (bytes + 4095) / 4096 * 4096;
     block = budget_map(q->budget, BUDGET_OPEN, bytes, false);
-    size_t half = bytes / 8192 * 4096; /* the rest of the budget */
+    size_t half = bytes / 8192 * 4096; /* smaller blocks use up the rest of the budget */
     for (; !block && half >= QUEUE_LEAST && half >= sizeof *block + q->room;
          half = half / 8192 * 4096) {
       bytes = half;
@@ -116,7 +117,7 @@ bool queue_add(struct queue *q, uint64_t ref, const uint8_t *row, uint32_t lengt
   if (q->keeps == QUEUE_STATES) {
     q->write += pack_row(q->pack, row, length, q->write);
   } else {
-    if (q->keeps == QUEUE_NAMES) /* lengths that the compiler knows, so that no call is made */
+    if (q->keeps == QUEUE_NAMES) /* constant sizes let the compiler inline memcpy */
       memcpy(q->write, &ref, sizeof ref);
     else
       memcpy(q->write, &ref, sizeof(uint32_t));
@@ -126,7 +127,7 @@ bool queue_add(struct queue *q, uint64_t ref, const uint8_t *row, uint32_t lengt
   return true;
 }
 
-/* The first block has been read: it is kept for the next one that is needed. */
+/* Moves on from the exhausted first block, which becomes the spare. */
 static void advance(struct queue *q) {
   struct queue_block *done = q->first;
   q->first = done->next;
@@ -135,8 +136,7 @@ static void advance(struct queue *q) {
   q->spare = done;
 }
 
-/* Nodes were taken where they were free, so not all of those in a queue are side by side: asks
- * for one of the next. */
+/* Nodes are recycled, so those of a queue are scattered. Prefetches an upcoming one. */
 static void prefetch_node(const struct queue *q) {
   enum { AHEAD = 8 };
   const uint8_t *at = q->read + AHEAD * sizeof(uint32_t);
@@ -217,7 +217,7 @@ bool queue_pass(struct queue *q, const struct ts_shape *shape, struct sink *sink
     sink_refuse(sink, "has a queue of another kind");
   if (!sink_is_fine(sink))
     return false;
-  if (keeps != q->keeps) { /* the store was another one when the search began */
+  if (keeps != q->keeps) { /* the search migrated before it was saved */
     pack_close(q->pack);
     q->pack = NULL;
     if (!keep(q, (enum queue_keeps)keeps, shape))

@@ -1,9 +1,9 @@
-/* queue.h - open states first in, first out.
+/* queue.h - the FIFO queue of open states for breadth-first search.
  *
- * What is kept of each is as little as the search allows: nothing where their numbers are the
- * store's names and follow each other; the name where the store gives the state back for it;
- * else the packed state; and where a tree is kept the node. Items follow each other in
- * blocks; a block that has been read is used again or goes.
+ * An item is as small as the search allows. If the store numbers its states consecutively, the
+ * queue is just a range of numbers. If the store can return a state for a ref, an item is the
+ * ref, and otherwise the packed state. With a tree of open states, it is the node. Items are
+ * kept in a list of blocks, which are reused or freed once they have been read.
  */
 #ifndef CAIRN_SEARCH_FRONTIER_QUEUE_H
 #define CAIRN_SEARCH_FRONTIER_QUEUE_H
@@ -18,39 +18,39 @@ struct queue_block;
 
 struct queue {
   enum queue_keeps keeps;
-  uint64_t head, tail; /* numbers in the order of being added: of the next state, and of the one
-                        * to be added */
-  const struct store_kind *kind; /* gives states back */
+  uint64_t head, tail;           /* sequence numbers of the next state to take and to add */
+  const struct store_kind *kind; /* for retrieving states */
   struct store_work *store;
   const struct tdtree *tree;
   struct pack *pack;
   struct budget *budget;
-  uint32_t room; /* for the largest item */
+  uint32_t room; /* bytes of the largest item */
   struct queue_block *first, *last, *spare;
   uint8_t *read;        /* in the first block */
   uint8_t *write, *end; /* in the last */
 };
 
-/* False if the budget is exhausted; it can be closed then, too. */
+/* False if the budget is exhausted; queue_close() works even then. */
 bool queue_open(struct queue *, const struct frontier_config *);
-/* An empty one for states that go to a store of another kind; queue_serve() names it later. */
+/* Opens an empty queue for a migration to a store of this kind. queue_set_store() supplies the
+ * store later. */
 bool queue_open_for(struct queue *, const struct store_kind *, const struct ts_shape *,
                     struct budget *);
 void queue_serve(struct queue *, struct store_work *);
 void queue_close(struct queue *);
 
-/* Adds a state, which the store calls `ref`, or which is this node. False if the budget is
+/* Appends a state. `ref` is its ref or, with QUEUE_NODES, its node. False if the budget is
  * exhausted. */
 bool queue_add(struct queue *, uint64_t ref, const uint8_t *row, uint32_t length);
-/* The states of numbers up to `tail` were stored. With QUEUE_NOTHING instead of queue_add. */
+/* Replaces queue_add() for QUEUE_NOTHING: appends all states with numbers below `tail`. */
 static inline void queue_extend(struct queue *q, uint64_t tail) {
   q->tail = tail;
 }
 
 /* The part of queue_take() that reads an item. */
 void queue_read(struct queue *, uint8_t *row, struct open *);
-/* Takes the first state off, into a row of the shape's stride: its number if it is not a node,
- * and the state; see open.h. */
+/* Removes the first state, copies it into `row`, of the shape's stride, and describes it in
+ * *open. Its number is its node, or else its sequence number. */
 static inline void queue_take(struct queue *q, uint8_t *row, struct open *open) {
   uint64_t number = q->head++;
   open->number = open->name = number;
@@ -61,8 +61,8 @@ static inline void queue_take(struct queue *q, uint8_t *row, struct open *open) 
     queue_read(q, row, open);
 }
 
-/* Saves it, or loads it into one that was just opened, for this shape. False if memory ran out
- * or the sink refused. */
+/* Saves the queue, or loads it into one that was just opened for this shape. False if memory
+ * ran out or the file was refused. */
 bool queue_pass(struct queue *, const struct ts_shape *, struct sink *);
 
 static inline bool queue_is_empty(const struct queue *q) {

@@ -1,4 +1,4 @@
-/* random.c - open states in random order: the key of a state is drawn when it is found. */
+/* random.c - expands open states in random order, by a key drawn when each is discovered. */
 #include "search/frontier/priority.h"
 
 static struct frontier *random_open(const struct frontier_config *config) {
