@@ -1,11 +1,11 @@
-/* delta.h - a row as its difference to another one.
+/* delta.h - encodes a state as its difference from another one.
  *
- * An event changes a few bytes of a state. What is kept is the xor of both rows, so that
- * the same difference leads from either row to the other: for each 8-byte word that
- * changed its number, where in it the first changed byte is and how many follow to the
- * last one, and these bytes. Number and place share one byte in rows of four words, two in
- * all but the longest. Which words changed cannot be predicted, so of four at a time it is
- * found out without a branch for each; of fewer a branch each is less work.
+ * An event changes only a few bytes. The delta is the XOR of the two rows, so it converts
+ * either one into the other. For each changed 8-byte word it has a header (the word's index,
+ * its first changed byte, and the distance to its last one) followed by those bytes. The header
+ * takes one byte in rows of up to four words, and two in all but the longest. Branches on which
+ * words changed are unpredictable, so groups of four are compared without them; for fewer
+ * words, branches are cheaper.
  */
 #ifndef CAIRN_SEARCH_STACK_DELTA_H
 #define CAIRN_SEARCH_STACK_DELTA_H
@@ -14,11 +14,11 @@
 #include <string.h>
 
 enum {
-  DELTA_MOST = 3 + 8, /* bytes of one word's difference */
-  DELTA_SLACK = 8     /* bytes after a difference that may be written and read */
+  DELTA_MOST = 3 + 8, /* the most bytes that one word's change takes */
+  DELTA_SLACK = 8     /* bytes after a delta that may be written and read */
 };
 
-/* How many bytes are in front of each word's change. */
+/* The size of each word's header, for rows of this many words. */
 static inline uint32_t delta_front(uint32_t words) {
   return words <= 4 ? 1 : words <= 1024 ? 2 : 3;
 }
@@ -29,7 +29,7 @@ static inline uint64_t delta_load(const uint8_t *at) {
   return word;
 }
 
-/* Writes the change of word i, which is not 0; returns the place after it. */
+/* Writes the nonzero change of word i and returns the end of the output. */
 static inline uint8_t *delta_word(uint64_t change, uint32_t i, uint32_t front, uint8_t *out) {
   uint32_t first = (uint32_t)__builtin_ctzll(change) / 8;
   uint32_t more = (63u - (uint32_t)__builtin_clzll(change)) / 8 - first;
@@ -54,7 +54,7 @@ static inline uint8_t *delta_four(const uint8_t *a, const uint8_t *b, uint32_t i
   return out;
 }
 
-/* Writes the difference of two rows of that many words; returns the place after it. */
+/* Writes the delta of two rows and returns the end of the output. */
 static inline uint8_t *delta_write(const uint8_t *a, const uint8_t *b, uint32_t words,
                                    uint8_t *out) {
   uint32_t front = delta_front(words), i = 0;
@@ -71,7 +71,7 @@ static inline uint8_t *delta_write(const uint8_t *a, const uint8_t *b, uint32_t 
   return out;
 }
 
-/* Makes one of the two rows the other one; the difference ends at `end`. */
+/* Applies the delta [at, end) to a row. */
 static inline void delta_apply(uint8_t *row, uint32_t words, const uint8_t *at,
                                const uint8_t *end) {
   uint32_t front = delta_front(words), mask = UINT32_MAX >> (32 - 8 * front);

@@ -1,12 +1,12 @@
-/* on_stack.c - a stack of hashes and a table of them with linear probing.
+/* on_stack.c - a stack of hashes, indexed by a hash table with linear probing.
  *
- * Taking out moves later entries of the same run up (Knuth, volume 3, algorithm 6.4 R), so
- * that the table never fills with marks although every state is put in and taken out.
+ * Every state is inserted and later deleted, so deletion shifts entries back (Knuth, volume 3,
+ * algorithm 6.4 R) and leaves no tombstones.
  *
- * A search goes up and down near the top of its stack, so the last few hashes are not in the
- * table yet: most are gone before they would get there, and the place of the others has been
- * fetched by then. An entry has the number of its state, and half of what the hash was mixed
- * to: enough to find its place again, and to say no without a look at the hash itself.
+ * A search mostly works near the top of its stack, so the newest hashes are not in the table
+ * yet. Most are popped before they get there, and the slots of the others have been prefetched
+ * by then. An entry holds the state's position and half of its finished hash, which suffices to
+ * find its home slot and to reject most mismatches without reading the stack.
  */
 #include "search/stack/on_stack.h"
 
@@ -16,7 +16,7 @@
 
 enum {
   FIRST_SLOTS = 1024,
-  LAST = 16 /* hashes that are not in the table */
+  LAST = 16 /* the most hashes that are not in the table yet */
 };
 
 void path_free(struct path *p) {
@@ -25,7 +25,7 @@ void path_free(struct path *p) {
   *p = (struct path){.budget = p->budget};
 }
 
-/* What a hash is mixed to, as far as the table needs it. There are at most as many slots. */
+/* The high half of the finished hash. The table never has more than 2^32 slots. */
 static uint32_t tag_of(uint64_t raw) {
   return (uint32_t)(hash_finish(raw) >> 32);
 }
@@ -68,7 +68,7 @@ static bool grow_slots(struct path *p) {
 
 static bool grow_stack(struct path *p) {
   uint64_t *at = NULL;
-  if (p->n <= INT32_MAX) /* half as many more can be numbered, too */
+  if (p->n <= INT32_MAX) /* positions must fit in 32 bits after growing by half */
     at = array_grow(p->budget, BUDGET_OPEN, p->at, &p->room, sizeof *at);
   if (at == NULL)
     return false;

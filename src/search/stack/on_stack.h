@@ -1,9 +1,8 @@
-/* on_stack.h - the states on a depth-first stack, by their hashes.
+/* on_stack.h - tests whether a state is on the depth-first stack.
  *
- * Whether an event leads back to the stack, and to where. Only hashes are compared, so it may
- * say so where it is not true, about once in 2^64 / depth events, but never misses one:
- * reductions are careful where it says yes. A set beside the stack, for the stores do not know
- * what is open.
+ * Stores do not know which states are open, so this is a separate set. It compares only hashes:
+ * it never misses a state, but gives a false positive about once in 2^64 / depth events. That
+ * is safe for reductions, which only become more conservative.
  */
 #ifndef CAIRN_SEARCH_STACK_ON_STACK_H
 #define CAIRN_SEARCH_STACK_ON_STACK_H
@@ -12,23 +11,24 @@
 #include "base/sink.h"
 
 struct path {
-  uint64_t *at; /* hashes, the root's first */
+  uint64_t *at; /* raw hashes, from the bottom of the stack up */
   uint64_t n, room;
-  uint64_t n_put; /* so many of them, from the root on, are in the table: */
-  uint64_t *slot; /* their numbers + 1, and half of what they hash to; 0: free */
+  uint64_t n_put; /* how many of them, from the bottom, are in the table */
+  uint64_t *slot; /* the table: a 32-bit tag and the position + 1; 0 if free */
   uint64_t slots; /* a power of two, or 0 */
   struct budget *budget;
 };
 
-/* Leaves an empty path that can be used again. */
+/* Frees the memory and leaves an empty, usable path. */
 void path_free(struct path *);
 
-/* False if the budget is exhausted, or there are more than 2^31 or so. */
+/* False if the budget is exhausted or the depth exceeds about 2^31. */
 bool path_push(struct path *, uint64_t raw);
 void path_pop(struct path *);
-/* Saves it, or loads it into an empty one. False if memory ran out or the sink refused. */
+/* Saves the path, or loads it into an empty one. False if memory ran out or the file was
+ * refused. */
 bool path_pass(struct path *, struct sink *);
-/* Whether a state with this hash is among those from number `from` on; the root's is 0. */
+/* True if this hash is on the stack at position `from` or above; the bottom is 0. */
 bool path_has_from(const struct path *, uint64_t raw, uint64_t from);
 
 static inline bool path_has(const struct path *p, uint64_t raw) {

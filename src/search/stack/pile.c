@@ -1,8 +1,7 @@
-/* pile.c - the segments of a pile: small at first, then doubling to a fixed size.
+/* pile.c - the segments of a pile, which start small and double up to a fixed size.
  *
- * A record never straddles two segments; the few bytes left at a segment's end
- * are lost. A segment that is too small for a large record is replaced by a
- * larger one when it is empty.
+ * A record never spans two segments, so the last few bytes of each are wasted. An empty segment
+ * that is too small for a record is replaced by a larger one.
  */
 #include "search/stack/pile.h"
 
@@ -33,8 +32,8 @@ static bool grow_table(struct pile *pile) {
   return true;
 }
 
-/* A fresh segment as number `which`, at the end of the table or in place of an
- * empty one that is too small. */
+/* Maps segment `which`, either as a new last one or to replace an empty one that is too
+ * small. */
 static bool make_segment(struct pile *pile, uint32_t which, size_t bytes) {
   const size_t first = (size_t)64 << 10, most = (size_t)8 << 20;
   size_t want = which < 8 ? first << which : most;
@@ -44,7 +43,8 @@ static bool make_segment(struct pile *pile, uint32_t which, size_t bytes) {
   if (which == pile->n && !grow_table(pile))
     return false;
   uint8_t *base = budget_map(pile->budget, BUDGET_OPEN, want, want >= BUDGET_HUGE);
-  while (base == NULL && want > first && want / 2 >= bytes) { /* the rest of the budget */
+  /* use up the rest of the budget */
+  while (base == NULL && want > first && want / 2 >= bytes) {
     want /= 2;
     base = budget_map(pile->budget, BUDGET_OPEN, want, false);
   }
@@ -68,8 +68,8 @@ static void enter(struct pile *pile, uint32_t which) {
 }
 
 bool pile_extend(struct pile *pile, size_t bytes) {
-  /* An empty first segment is replaced, never left there empty: a segment below
-   * another one always holds a record. */
+  /* An empty current segment is replaced, not skipped: every segment below another one must
+   * hold a record. */
   bool empty = pile->top == pile->base;
   uint32_t next = pile->n == 0 || empty ? pile->current : pile->current + 1;
   if (next >= pile->n || (size_t)(pile->segment[next].end - pile->segment[next].base) < bytes)
@@ -92,7 +92,7 @@ struct pile_record pile_under_base(const struct pile *pile, uint32_t *segment) {
   return pile_ending(pile->segment[--*segment].top);
 }
 
-/* Each segment as far as it is filled; those above the current one hold nothing. */
+/* Only the filled part of each segment is saved; those above the current one are empty. */
 bool pile_pass(struct pile *pile, struct sink *sink) {
   uint64_t n = pile->n == 0 ? 0 : pile->current + UINT64_C(1);
   sink_pass(sink, &n, sizeof n);

@@ -1,4 +1,4 @@
-/* stack.c - records on a pile: frames, anchors, waiting rows, cursors. */
+/* stack.c - encodes the stack's records: frames, anchors, waiting rows and cursors. */
 #include "search/stack/stack.h"
 
 #include "search/stack/delta.h"
@@ -7,7 +7,8 @@
 #include <assert.h>
 #include <string.h>
 
-/* The other bits of a record's kind say what it has: a length if it is not the anchor's. */
+/* Short names for the bits of a record's kind. LENGTH: the record includes a length, because
+ * the state's differs from the anchor's. */
 enum {
   PARTIAL = STACK_RECORD_PARTIAL,
   FRAME = STACK_RECORD_FRAME,
@@ -19,17 +20,17 @@ enum {
 };
 
 enum {
-  CHANGED = 65, /* bytes, at most, of a list of what changed */
-  NEAR = 8      /* frames that are looked under for rows that wait */
+  CHANGED = 65, /* the most bytes that write_changed() writes */
+  NEAR = 8      /* frames that are skipped in search of waiting rows to prefetch */
 };
 
 static inline bool is_frame(struct pile_record record) {
   return record.kind & 1;
 }
 
-/* ---- what records consist of ---- */
+/* ---- the fields of a record ---- */
 
-/* Returns the place after what it wrote. */
+/* Writes a state as its delta from the anchor, and returns the end of the output. */
 static inline uint8_t *write_state(const struct stack *s, const uint8_t *row, uint32_t length,
                                    uint8_t *at, uint32_t *kind) {
   length ^= s->anchor_length;
@@ -41,7 +42,7 @@ static inline uint8_t *write_state(const struct stack *s, const uint8_t *row, ui
   return delta_write(s->anchor, row, s->words, at);
 }
 
-/* What changed, as a list of bits. Both return the place after it. */
+/* Writes the mask edge.changed as a count and a list of bit numbers. */
 static inline uint8_t *write_changed(uint64_t changed, uint8_t *at) {
   uint8_t *list = at + 1;
   for (; changed != 0; changed &= changed - 1)
@@ -58,7 +59,7 @@ static inline const uint8_t *read_changed(const uint8_t *at, uint64_t *changed) 
   return end;
 }
 
-/* Returns the place after the event. */
+/* Decodes an event and returns the address after it. */
 static inline const uint8_t *read_event(const struct stack *s, const uint8_t *at, uint32_t kind,
                                         struct ts_event *event, bool *of_few) {
   memcpy(&event->action, at, sizeof event->action);
@@ -75,8 +76,8 @@ static inline const uint8_t *read_event(const struct stack *s, const uint8_t *at
   return at;
 }
 
-/* Makes the anchor in `row`, or another place, the state of the record that ends at `end`;
- * returns what its length is xor the anchor's. */
+/* Applies the delta in [at, end) to `row`, which holds the anchor or a copy of it. Returns the
+ * XOR of the two states' lengths. */
 static inline uint32_t read_state(const struct stack *s, const uint8_t *at, const uint8_t *end,
                                   uint32_t kind, uint8_t *row) {
   uint32_t length = 0;
@@ -113,7 +114,7 @@ void stack_close(struct stack *s) {
   budget_free(budget, BUDGET_OPEN, s->anchor, ts_stride(s->config.shape));
 }
 
-/* ---- records are put ---- */
+/* ---- pushing ---- */
 
 uint8_t *stack_make_room(struct stack *s) {
   uint8_t *at = NULL;
@@ -122,8 +123,8 @@ uint8_t *stack_make_room(struct stack *s) {
   return at;
 }
 
-/* The state of the top frame, which was pushed last, becomes the anchor. There is room for
- * that in its record. */
+/* Makes the state just pushed the anchor, and appends its delta to its frame. stack_push()
+ * reserved the space. */
 static void drop_anchor(struct stack *s) {
   struct pile_record frame = pile_ending(s->pile.top);
   uint8_t *old = s->anchor;
@@ -177,7 +178,7 @@ bool stack_put_cursor(struct stack *s, struct ts_event cursor) {
   return true;
 }
 
-/* ---- and taken ---- */
+/* ---- popping and reading ---- */
 
 void stack_lift_anchor(struct stack *s, struct pile_record top) {
   const uint8_t *at = top.at + s->action_bytes + (top.kind & CHOICE ? sizeof(uint32_t) : 0);

@@ -1,17 +1,18 @@
-/* stack.h - the stack of a depth-first search: records, the path, and the state on top.
+/* stack.h - the stack of a depth-first search, with delta-encoded states.
  *
- * On a pile (pile.h) is, for every open state from the root on, its frame, which says by which
- * event it was reached, and above it what waits of its successors, last event first. No
- * state is kept whole but two: the one on top, and that of the uppermost frame above which
- * something waits, the anchor. A waiting row holds its event and its difference to the anchor.
- * When rows of another state begin to wait, that one becomes the anchor, and its difference to
- * the one before is put into its frame: from there the way back is found. So nothing is asked
- * of the store: one that cannot give states back is as good, states may move to another one
- * meanwhile, and frames above which nothing waits cost four bytes. A waiting row also keeps
- * its raw hash, for its bucket is prefetched while frames are above it. A frame whose state
- * has more events than fit a batch is an anchor with a cursor above it.
+ * For each state of the path, a pile (pile.h) holds a frame with the event that reached it.
+ * Above the frame are the state's waiting successors, the earliest event on top. Only two
+ * states are kept in full: the one pushed last, and the anchor, which is the state of the
+ * highest frame that has had waiting successors. A waiting row holds its event, its delta from
+ * the anchor, and its raw hash, so that its bucket can be prefetched while it is still covered.
  *
- * Searches with several stacks open several.
+ * When another state becomes the anchor, its delta from the previous anchor goes into its
+ * frame, which restores that one on backtracking. The store is therefore never consulted: it
+ * need not be able to return states, and it may be replaced by a migration. A frame without
+ * waiting successors takes four bytes. A state with more events than fit in a batch is an
+ * anchor with a cursor record above it.
+ *
+ * A search may open several stacks.
  */
 #ifndef CAIRN_SEARCH_STACK_STACK_H
 #define CAIRN_SEARCH_STACK_STACK_H
@@ -24,29 +25,29 @@
 struct stack_config {
   const struct ts_shape *shape;
   struct budget *budget;
-  bool keeps_names; /* what the store calls the states of anchors, and what changed in rows */
-  /* Called where memory ran out: true if there is more now. */
+  bool keeps_names; /* also keep the refs of anchors, and edge.changed of waiting rows */
+  /* Called when memory runs out; returns true if some was freed. May be NULL. */
   bool (*relieve)(void *context);
   void *context;
 };
 
 struct stack {
   struct stack_config config;
-  size_t room;                      /* for the largest record */
+  size_t room;                      /* bytes of the largest record */
   uint32_t words;                   /* of a row */
-  uint32_t action_bytes, no_action; /* of an action on the pile; TS_NONE there */
-  uint32_t of_few;                  /* a bit above it: of an edge with OPEN_OF_FEW */
+  uint32_t action_bytes, no_action; /* size of a stored action; the stored form of TS_NONE */
+  uint32_t of_few; /* the bit above the action: the parent's expansion was reduced */
   struct pile pile;
-  uint64_t frames;       /* on the pile, with the root's */
-  uint8_t *row, *anchor; /* the states of the frame pushed last, and of the anchor; of the root
-                          * zeros, and no length */
+  uint64_t frames; /* on the pile, the root's included */
+  /* The state pushed last, and the anchor. The root's state is all zeros and has length 0. */
+  uint8_t *row, *anchor;
   uint32_t length, anchor_length;
-  uint64_t name, anchor_name; /* of the same two, if kept */
+  uint64_t name, anchor_name; /* their refs, with keeps_refs */
   bool anchored;              /* the top frame's state is the anchor */
 };
 
-/* Bits 0 and 1 of a record's kind on the pile: an anchor is a frame. Bit 2: it has its event's
- * choice, which is not 0. */
+/* Bits 0 and 1 of a record's kind; bit 0 is set for both kinds of frame. Bit 2 says that the
+ * record includes its event's choice, which is otherwise 0. */
 enum stack_record {
   STACK_RECORD_PARTIAL,
   STACK_RECORD_FRAME,
@@ -56,23 +57,22 @@ enum stack_record {
   STACK_CHOICE = 4
 };
 
-/* What is on top. */
+/* The kind of the top record. STACK_PARTIAL is the cursor of a partly expanded state. */
 enum stack_top { STACK_EMPTY, STACK_FRAME, STACK_WAITING, STACK_PARTIAL };
 
-/* False if the budget is exhausted; it can be closed then, too. */
+/* False if the budget is exhausted; stack_close() works even then. */
 bool stack_open(struct stack *, const struct stack_config *);
 void stack_close(struct stack *);
 
-/* Slow path of stack_room(): the pile is often what takes most, and where it finds no memory,
- * there may be some after all. */
+/* Slow path of stack_reserve(): asks the search to free memory, and retries. */
 uint8_t *stack_make_room(struct stack *) __attribute__((cold));
-/* Room for the next record, or NULL. */
+/* Returns where to write the next record, or NULL if memory ran out. */
 static inline uint8_t *stack_room(struct stack *s) {
   uint8_t *at = pile_room(&s->pile, s->room);
   return __builtin_expect(at != NULL, 1) ? at : stack_make_room(s);
 }
 
-/* Writes the event of an edge as part of a record; returns the place after it. */
+/* Writes an edge's event into a record and returns the end of the output. */
 static inline uint8_t *stack_write_event(const struct stack *s, const struct ts_edge *edge,
                                          uint8_t *at, uint32_t *kind) {
   uint32_t action =
@@ -87,8 +87,8 @@ static inline uint8_t *stack_write_event(const struct stack *s, const struct ts_
   return at;
 }
 
-/* A frame for a state reached by this edge becomes the top; `name`: what the store calls it, if
- * names are kept. False if memory ran out; the same below. */
+/* Pushes a frame for the state that this edge reaches. `ref` matters only with keeps_refs. Like
+ * the other functions that add records, it returns false if memory ran out. */
 static inline bool stack_push(struct stack *s, const struct ts_edge *edge, const uint8_t *row,
                               uint64_t name) {
   uint8_t *at = stack_room(s);
@@ -104,25 +104,26 @@ static inline bool stack_push(struct stack *s, const struct ts_edge *edge, const
   s->frames++;
   return true;
 }
-/* The state of the top frame, which was pushed last, will be there when it is on top again. */
+/* Keeps the state just pushed, so that it is available when its frame is the top again. */
 void stack_keep(struct stack *);
-/* The state of the top frame as long as nothing above it was taken off, or if it was kept; its
- * length goes to *length. */
+/* Returns the top frame's state and sets *length. Valid only if no frame above it has been
+ * popped, or if the state was kept. */
 static inline const uint8_t *stack_state(const struct stack *s, uint32_t *length) {
   *length = s->anchored ? s->anchor_length : s->length;
   return s->anchored ? s->anchor : s->row;
 }
-/* Whether the state of the top frame is there: rows wait above none but the anchor. */
+/* True if stack_state() is valid. Waiting rows and cursors always belong to the anchor. */
 static inline bool stack_has_state(const struct stack *s) {
   return !s->anchored || (pile_ending(s->pile.top).kind & STACK_KINDS) != STACK_RECORD_FRAME;
 }
-/* Row i, a successor of the top frame's state, waits. */
+/* Pushes row i, a successor of the top frame's state, as a waiting row. */
 bool stack_wait(struct stack *, const struct rows *rows, uint32_t i);
-/* The top frame's state has events left, from this one on. Nothing of it waits. */
+/* Records that the top frame's state has unfired events from `cursor` on. It must have no
+ * waiting rows. */
 bool stack_put_cursor(struct stack *, struct ts_event cursor);
-/* Takes that away again, if it is there and on top. */
+/* Removes the top record if it is a cursor. */
 static inline void stack_take_cursor(struct stack *s) {
-  struct pile_record top = pile_ending(s->pile.top); /* the root's frame is below */
+  struct pile_record top = pile_ending(s->pile.top); /* a frame is always there */
   if ((top.kind & STACK_KINDS) == STACK_RECORD_PARTIAL)
     pile_pop(&s->pile, top);
 }
@@ -132,10 +133,9 @@ static inline enum stack_top stack_top(const struct stack *s) {
   struct pile_record record = pile_top(&s->pile);
   return record.at == NULL ? STACK_EMPTY : (enum stack_top)top[record.kind & STACK_KINDS];
 }
-/* Slow path of stack_pop(): the frame on top is an anchor, and the one before is it again. */
+/* Slow path of stack_pop(): the top frame is an anchor, so the previous anchor is restored. */
 void stack_lift_anchor(struct stack *, struct pile_record top);
-/* Takes the frame on top off. The state of the one below is on top then if all that waits
- * above it comes next. */
+/* Pops the top frame. The state of the frame below is available again if it is the anchor. */
 static inline void stack_pop(struct stack *s) {
   struct pile_record top = pile_ending(s->pile.top);
   if ((top.kind & STACK_KINDS) == STACK_RECORD_ANCHOR)
@@ -145,26 +145,27 @@ static inline void stack_pop(struct stack *s) {
   s->anchored = true;
   s->name = s->anchor_name;
 }
-/* Takes all off. */
+/* Removes all records. */
 void stack_empty(struct stack *);
-/* Takes rows that wait on top, all of one parent, as many as there is room for. */
+/* Moves waiting rows from the top into `rows`, as many as fit. All have the same parent. */
 void stack_take(struct stack *, struct rows *rows);
 
-/* The state with a cursor on top; see open.h. */
+/* Fills *open with the partly expanded state whose cursor is on top. */
 void stack_resume(const struct stack *, struct open *);
-/* What the store calls the top frame's state, if names are kept. */
+/* The ref of the top frame's state, with keeps_refs. */
 static inline uint64_t stack_name(const struct stack *s) {
   return s->frames == 1 ? UINT64_MAX : s->name;
 }
 
-/* Saves it, or loads it into one that was just opened, and may have the root's frame. False if
- * memory ran out or the sink refused. */
+/* Saves the stack, or loads it into one that was just opened and holds at most the root's
+ * frame. False if memory ran out or the file was refused. */
 bool stack_pass(struct stack *, struct sink *);
 
-/* Hashes of the rows that wait next, unless they are deep; how many. */
+/* Writes up to `most` hashes of the next waiting rows, unless many frames cover them, and
+ * returns their count. */
 uint32_t stack_soon(const struct stack *, uint64_t *hash, uint32_t most);
-/* The events to the top frame's state, the first one naming the initial state: returns how
- * many, and writes them unless `event` is NULL. */
+/* Returns the number of events that lead to the top frame's state, and writes them unless
+ * `event` is NULL. The first one names the initial state. */
 uint64_t stack_path(const struct stack *, struct ts_event *event);
 
 #endif
