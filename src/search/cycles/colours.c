@@ -1,4 +1,4 @@
-/* colours.c - colours in the bits of the store, or beside it. */
+/* colours.c - keeps the colours in the store's bits, or in a hash set and a second store. */
 #include "search/cycles/colours.h"
 
 #include "store/room/save.h"
@@ -9,7 +9,7 @@ static uint64_t path_name(const struct paint *c, const struct rows *rows, uint32
   return c->in_store ? rows->ref[i] : rows->raw[i];
 }
 
-/* The store of what is red, of this kind. */
+/* Opens the second store, which holds the red states. */
 static bool open_beside(struct paint *c, const struct store_kind *kind) {
   struct search *s = c->worker->search;
   const struct store_config config = {.parameter = s->options->store.parameter,
@@ -50,7 +50,7 @@ void paint_close(struct paint *c) {
     close_beside(c);
 }
 
-/* The path, and what is not in the bits of the store. */
+/* Colours in the store's bits are saved with the store. */
 bool paint_pass(struct paint *c, struct sink *sink) {
   struct search *s = c->worker->search;
   void *path = c->path, *flags = c->flags;
@@ -70,9 +70,9 @@ bool paint_pass(struct paint *c, struct sink *sink) {
   return true;
 }
 
-/* ---- when the states move ---- */
+/* ---- migration ---- */
 
-/* The path by its hashes, as long as the old store gives its states. */
+/* Fills `cyan` with the hashes of the path, while the old store can still return its states. */
 static bool hash_path(struct paint *c) {
   struct search *s = c->worker->search;
   uint8_t *row = rows_at(&c->probe, 0);
@@ -103,7 +103,7 @@ bool paint_move(struct paint *c, const struct store_kind *to) {
   return true;
 }
 
-/* On the path are the states in the order in which they were stored, and so they come. */
+/* States migrate in order of insertion, which is also their order on the path. */
 bool paint_moved(struct paint *c, const struct engine_moved *state) {
   if (c->in_store) {
     if (c->moved < c->n && c->path[c->moved] == state->old_ref)

@@ -1,15 +1,14 @@
-/* fairness.c - whether a component has a fair cycle.
+/* fairness.c - decides whether a strongly connected component has a fair cycle.
  *
  * ts/movers.h defines when a process moves and when it is enabled.
  *
- * Weak fairness: no process is enabled from some moment on in every state without moving. Of a
- * component that is as good as a cycle through all of it: each process moves in some event
- * inside, or is not enabled in some state. A larger component is never worse.
+ * Weak fairness: no process stays enabled forever without moving. A cycle through the whole
+ * component is the best candidate, so it suffices that each process moves in some event of the
+ * component or is disabled in some state. Enlarging a component never makes it unfair.
  *
- * Strong fairness: each process that is enabled again and again moves again and again. A
- * process that is enabled somewhere in the component and moves nowhere inside spoils all states
- * where it is enabled; they are left out, and what remains is cut into components again
- * (Emerson and Lei 1987).
+ * Strong fairness: each process that is enabled infinitely often moves infinitely often. If a
+ * process never moves within the component, no state that enables it is on a fair cycle. Those
+ * states are removed, and the rest is decomposed into components again (Emerson and Lei 1987).
  */
 #include "search/cycles/fairness.h"
 
@@ -29,16 +28,16 @@ struct fair {
   struct worker *worker;
   enum search_fairness kind;
   uint32_t n_marks, n_processes;
-  uint8_t *bit; /* by component: of its goal, or NO_BIT */
+  uint8_t *bit; /* [component of the state vector]: its goal bit, or NO_BIT */
   struct movers *movers;
   uint64_t cached, cached_enabled; /* a state of the region, and the processes enabled in it */
   /* The region as a graph, for strong fairness: */
   uint64_t n;
   struct arc *arc;
   uint64_t n_arcs, arcs_room;
-  uint64_t *first, *enabled; /* by state: its arcs; the processes that are enabled */
+  uint64_t *first, *enabled; /* [state]: its first arc; its enabled processes */
   uint8_t *outside;
-  bool failed; /* memory ran out: there is no answer */
+  bool failed; /* memory ran out, so there is no answer */
 };
 
 #define NO_BIT 255u
@@ -92,7 +91,8 @@ static uint64_t disabled_in(struct fair *f, uint64_t i, const uint8_t *row, uint
   return all_processes(f) & ~f->cached_enabled;
 }
 
-/* What an event does for a cycle: its marks, who moves, and with weak fairness who need not. */
+/* The goals that an event meets: its marks, the processes that move and, with weak fairness,
+ * those that are disabled. */
 static uint64_t goals_of(void *context, uint64_t i, const uint8_t *row, uint32_t length,
                          const struct ts_edge *edge) {
   struct fair *f = context;
@@ -199,7 +199,7 @@ static uint64_t to_of(const void *context, uint64_t arc) {
   return f->arc[arc].to;
 }
 
-/* What is known of one part. */
+/* The enabled processes and the goals within one sub-component. */
 struct summary {
   uint64_t enabled, goals;
   bool has_arc;
@@ -220,7 +220,7 @@ static void summarise(const struct fair *f, const struct cut *p, struct summary 
   }
 }
 
-/* A state of a part with a fair cycle, or REGION_NONE. */
+/* A state of a sub-component with a fair accepting cycle, or REGION_NONE. */
 static uint64_t fair_state(const struct fair *f, const struct cut *p,
                            const struct summary *of) {
   for (uint64_t i = 0; i < f->n; i++) {
@@ -231,8 +231,8 @@ static uint64_t fair_state(const struct fair *f, const struct cut *p,
   return REGION_NONE;
 }
 
-/* Leaves out the states that are on no fair cycle of their part, and makes the others part 1.
- * False if none remain. */
+/* Removes the states that are on no fair cycle of their sub-component, and merges the others
+ * into part 1. False if none remain. */
 static bool leave_out(const struct fair *f, struct cut *p, const struct summary *of) {
   bool any = false;
   for (uint64_t i = 0; i < f->n; i++) {
@@ -281,7 +281,7 @@ static bool judge_strong(struct fair *f, struct fair_cycle *cycle) {
   return found;
 }
 
-/* ---- all ---- */
+/* ---- interface ---- */
 
 bool fair_judge(struct fair *f, struct region *r, struct fair_cycle *cycle) {
   *cycle = (struct fair_cycle){0, fair_goals(f)};

@@ -1,28 +1,29 @@
-/* ndfs.c - nested depth-first search: a cycle with an accepting event, on the way.
+/* ndfs.c - nested depth-first search for a cycle with an accepting event, on the fly.
  *
  * Courcoubetis, Vardi, Wolper and Yannakakis 1992, with the improvements of Schwoon and
- * Esparza, "A Note on On-The-Fly Verification Algorithms" (TACAS 2005), figure 1; here it is
- * events that are accepting, not states. Two bits of each state are its colour:
+ * Esparza, "A Note on On-The-Fly Verification Algorithms" (TACAS 2005), figure 1. Here events
+ * are accepting, not states. Each state has a two-bit colour:
  *
- *   cyan   on the path of the first search
- *   blue   left by the first search
- *   red    left, and on no cycle that is accepted
+ *   cyan   on the stack of the first search
+ *   blue   the first search has backtracked from it
+ *   red    the same, and it is on no accepting cycle
  *
- * The first search is that of explore.c, depth-first; this engine is its listener. An accepting
- * event to a cyan state closes a cycle at once. One to a blue state, or to a state that was
- * entered by it and is now left, begins the second search there, in blue states only: all of
- * them were left before, so what it reaches is blue, red or cyan, and cyan closes a cycle, for
- * the path leads from there to the accepting event. If there is none, whatever it visited is
- * red: none of that leads to the path, nor will it to a later one, as all of it has been left.
- * So each state is visited twice at most. A state that leads to red states only is red when it
- * is left, and needs no second search (Gaiser and Schwoon, "Comparison of algorithms for
- * checking emptiness on Büchi automata", MEMICS 2009, section 3.1): mostly all that is on no
- * cycle.
+ * The first search is the depth-first loop of explore.c, and this engine is its listener. An
+ * accepting event to a cyan state closes a cycle at once. The second search starts at the
+ * target of an accepting event if that is blue, or when the first search backtracks over the
+ * event. It enters only blue states, whose successors are all blue, red or cyan. Reaching a
+ * cyan state closes a cycle, because the stack leads from there to the accepting event.
+ * Otherwise the visited states become red: they are fully explored and do not reach the stack,
+ * so they cannot reach a later one. Each state is thus visited at most twice.
  *
- * A cycle stays within one component of the claim (ts/product/claim_sccs.h), so events that
- * leave it count for nothing here. In a component without accepting events inside nothing is
- * looked for, and in one with no others the event that closes a cycle is accepting: no second
- * search.
+ * A state whose successors are all red becomes red on backtracking, without a second search
+ * (Gaiser and Schwoon, "Comparison of algorithms for checking emptiness on Büchi automata",
+ * MEMICS 2009, section 3.1). That covers most states that are on no cycle.
+ *
+ * A cycle stays within one strongly connected component of the claim (ts/product/claim_sccs.h),
+ * so events that leave it are ignored. A component without accepting events needs no check. In
+ * one with only accepting events, the event that closes a cycle is accepting, so it needs no
+ * second search.
  */
 #include "search/engine.h"
 
@@ -36,26 +37,27 @@ struct ndfs {
   struct worker *worker;
   const struct ts *ts;
   struct frontier_listener listener;
-  const struct claim_part *part; /* by state of the claim, or NULL */
+  const struct claim_part *part; /* [claim state]: its component; or NULL */
   struct paint paint;
   struct stack red;
-  struct rows rows, taken; /* successors in the second search; one row that waited */
+  struct rows rows, taken; /* successors in the second search; one row taken off its stack */
 };
 
 static bool is_accepting(const struct ndfs *d, const struct open *top, struct ts_event event) {
   return (ts_code(d->ts)->marks(d->ts, top->row, top->length, event) & 1) != 0;
 }
 
-/* Of what is no product nothing is known. */
+/* The claim component of a state. Without that information, all states are in one mixed
+ * component. */
 static struct claim_part part_of(const struct ndfs *d, const uint8_t *state) {
   return d->part == NULL ? (struct claim_part){0, CLAIM_PART_SOME}
                          : d->part[ts_product_state(state)];
 }
 
-/* ---- a cycle ---- */
+/* ---- reporting a cycle ---- */
 
-/* The path, then an event if there is one, then those of the second search if it is at work,
- * then the event of row i, whose state is cyan. */
+/* Reports the lasso made of the first search's stack, the event `after` if any, the second
+ * search's stack if `nested`, and the event of the cyan row i. */
 static bool note_cycle(struct ndfs *d, const struct ts_event *after, bool nested,
                        const struct rows *rows, uint32_t i) {
   struct worker *w = d->worker;
@@ -88,7 +90,7 @@ static bool enter_red(struct ndfs *d, const struct ts_edge *edge, const uint8_t 
          stack_push(&d->red, edge, row, STORE_NONE);
 }
 
-/* Rows of other parts go, and what is no state. */
+/* Removes model errors and the rows of other claim components. */
 static void keep_inside(const struct ndfs *d, struct rows *rows, uint32_t part) {
   uint32_t kept = 0;
   for (uint32_t i = 0; i < rows->batch.n; i++)
@@ -97,7 +99,8 @@ static void keep_inside(const struct ndfs *d, struct rows *rows, uint32_t part) 
   rows->batch.n = kept;
 }
 
-/* Fires the state on top from the cursor on; what is blue waits. *found: a cycle was. */
+/* Fires the top state from `cursor` on, and pushes its blue successors as waiting rows. Sets
+ * *found if one is cyan. False if memory ran out. */
 static bool expand_red(struct ndfs *d, struct ts_event cursor, const struct ts_event *after,
                        bool *found) {
   struct worker *w = d->worker;
@@ -115,7 +118,7 @@ static bool expand_red(struct ndfs *d, struct ts_event cursor, const struct ts_e
   if (left == 1 && !stack_put_cursor(&d->red, cursor))
     return false;
   for (uint32_t i = 0; i < rows->batch.n; i++) {
-    if (rows->answer[i] != STORE_OLD) /* left out at a limit */
+    if (rows->answer[i] != STORE_OLD) /* a limit kept it out of the store */
       continue;
     const enum colour colour = paint_of(&d->paint, rows, i);
     if (colour == COLOUR_CYAN) {
@@ -128,7 +131,7 @@ static bool expand_red(struct ndfs *d, struct ts_event cursor, const struct ts_e
   return true;
 }
 
-/* Takes one row that waits, and enters it unless it has become red meanwhile. */
+/* Takes one waiting row and enters it, unless it has become red meanwhile. */
 static bool take_waiting(struct ndfs *d, bool *entered) {
   struct worker *w = d->worker;
   struct rows *rows = &d->taken;
@@ -138,7 +141,7 @@ static bool take_waiting(struct ndfs *d, bool *entered) {
   return !*entered || enter_red(d, &rows->batch.edge[0], rows_at(rows, 0), rows->ref[0]);
 }
 
-/* One step of it. False if memory ran out. */
+/* One step of the second search. False if memory ran out. */
 static bool step_red(struct ndfs *d, const struct ts_event *after, bool *found) {
   static const struct ts_event begin = {0, 0};
   struct open open;
@@ -156,8 +159,8 @@ static bool step_red(struct ndfs *d, const struct ts_event *after, bool *found) 
   }
 }
 
-/* From a blue state, to which the event `after` leads from the top of the path; NULL: it is the
- * top of the path itself. */
+/* Runs the second search from a blue state. The event `after` leads to it from the top of the
+ * first stack; if NULL, the state is that top itself. */
 static bool search_red(struct ndfs *d, const struct ts_event *after, const struct ts_edge *edge,
                        const uint8_t *row, uint64_t ref) {
   struct worker *w = d->worker;
@@ -173,7 +176,7 @@ static bool search_red(struct ndfs *d, const struct ts_event *after, const struc
   return fine;
 }
 
-/* ---- the path of the first search ---- */
+/* ---- listening to the first search ---- */
 
 static bool entered(void *context, const struct open *top, const struct rows *rows, uint32_t i,
                     bool *keep) {
@@ -187,7 +190,8 @@ static bool entered(void *context, const struct open *top, const struct rows *ro
   return paint_enter(&d->paint, rows, i, flags);
 }
 
-/* An event of the state on top to row i, which was stored before and is of the same part. */
+/* Handles an event from the top state to row i, an already stored state of the same claim
+ * component. `nests`: that component needs second searches. */
 static bool meet(struct ndfs *d, const struct open *top, const struct rows *rows, uint32_t i,
                  bool nests) {
   const struct ts_edge *edge = &rows->batch.edge[i];
@@ -267,7 +271,7 @@ static bool open_ndfs(struct worker *w) {
          rows_open(&d->taken, s->shape, s->budget, 1);
 }
 
-/* The second search is never under way between two expansions. */
+/* No second search is running between two expansions, so only the colours are saved. */
 static bool pass_ndfs(struct worker *w, struct sink *sink) {
   struct ndfs *d = w->engine_own;
   return paint_pass(&d->paint, sink);

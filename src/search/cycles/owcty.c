@@ -1,23 +1,21 @@
-/* owcty.c - cycles for breadth-first orders: one way catch them young.
+/* owcty.c - One Way Catch Them Young: cycle detection for breadth-first search.
  *
  * Černá and Pelánek, "Distributed explicit fair cycle detection (set based approach)" (SPIN
- * 2003), with events that are accepting in place of states. All states are visited
- * breadth-first, and the arcs between them are kept, four bytes each. Then of the set of all
- * states are kept, again and again until nothing changes,
+ * 2003), with accepting events instead of states. The search records all arcs, at four bytes
+ * each. Starting from the set of all states, two steps then repeat until nothing changes:
  *
- *   those that are reached, inside of the set, from the target of an accepting arc inside of
- * it; of these, those that have a predecessor in the set, as long as there are others.
+ *   - keep only the states reachable, within the set, from the target of an accepting arc
+ *     in the set;
+ *   - repeatedly remove the states without a predecessor in the set.
  *
- * Every state of what is left is reached from an accepting arc inside, whose source is so as
- * well, and so on: there is a cycle with an accepting arc. If nothing is left there is none.
- * The states that are left are cut into components then, and the cycle begins in the first
- * state of one that has an accepting arc; as the order is breadth-first, no way there is
- * shorter.
+ * Every remaining state is reachable from an accepting arc whose source also remains, so there
+ * is an accepting cycle exactly if the set is not empty. The set is then decomposed into
+ * strongly connected components. The cycle starts at the first state of a component with an
+ * accepting arc, which in breadth-first order has the shortest stem.
  *
- * The same is done on the way, each time that twice as many states have their arcs: a cycle
- * among them is one, however many states are to come. Where there is one, at most about twice
- * as many states are visited as are needed for it, and where there is none the arcs are gone
- * through once more in sum.
+ * The check also runs whenever the number of expanded states has doubled, since a cycle among
+ * them is a real one. A search with a cycle thus visits at most about twice the states that it
+ * needs, and one without does about twice the work on arcs.
  */
 #include "search/engine.h"
 
@@ -34,27 +32,27 @@
 #define MARKED UINT32_C(0x80000000)
 #define MOST   (UINT64_C(1) << 31) /* states */
 
-/* States, when it is looked for cycles for the first time. */
+/* The number of expanded states at the first check for cycles. */
 #define FIRST_LOOK 4u
 
-/* In the note of an edge, beside that of a choice (choose.c). */
+/* Marks an accepting event in edge.note, above the bits that reductions use. */
 #define NOTE_MARKED 0x8000u
 
 struct owcty {
   struct worker *worker;
-  uint32_t *arc; /* targets, and MARKED; by source */
+  uint32_t *arc; /* target | MARKED, sorted by source */
   uint64_t n_arcs, arcs_room;
-  uint64_t *first, n, firsts_room; /* of a state: its arcs; n: states whose arcs began */
-  uint64_t states, known;          /* stored; of the first ones all arcs are there */
-  uint64_t next;            /* states that are visited when cycles are looked for again */
-  uint64_t *inside, *seen;  /* bits: the set, and the one that is made */
-  uint32_t *queue, *before; /* before: predecessors in the set */
-  uint64_t *part; /* of a state: its component; later its number in the region, plus 1 */
+  uint64_t *first, n, firsts_room; /* [state]: its first arc; n entries are set */
+  uint64_t states, known;          /* states stored; the first `known` have all their arcs */
+  uint64_t next;                   /* number of expanded states at the next check */
+  uint64_t *inside, *seen;         /* bit sets: the current set, and the one being built */
+  uint32_t *queue, *before;        /* in_degree: arcs from within the set */
+  uint64_t *part; /* [state]: its component; later its index in the region, plus 1 */
   uint64_t *member, id;
   struct region region;
 };
 
-/* ---- arcs, as they are found ---- */
+/* ---- recording arcs ---- */
 
 static bool fired(void *context, const struct open *open, uint32_t from, bool more) {
   struct owcty *d = context;
@@ -72,7 +70,7 @@ static bool fired(void *context, const struct open *open, uint32_t from, bool mo
   return true;
 }
 
-/* The arcs of the states before a number are all there. */
+/* Starts the arc lists of the states up to `number`; all earlier lists must be complete. */
 static bool begin(struct owcty *d, uint64_t number) {
   struct budget *budget = d->worker->search->budget;
   for (; d->n <= number; d->n++) {
@@ -117,8 +115,8 @@ static size_t set_bytes(const struct owcty *d) {
   return (d->states / 64 + 1) * sizeof(uint64_t);
 }
 
-/* What is reached inside from the targets of accepting arcs becomes the set, in the queue, and
- * the arcs between its states are counted; how many states. */
+/* Restricts the set to the states reachable from its accepting arcs, lists them in `queue` and
+ * counts their in-degrees. Returns their number. */
 static uint64_t reach(struct owcty *d) {
   uint64_t n = 0;
   memset(d->seen, 0, set_bytes(d));
@@ -146,8 +144,8 @@ static uint64_t reach(struct owcty *d) {
   return n;
 }
 
-/* States without predecessors inside go; how many are left of the n in the queue. Its front
- * becomes the list of those that went. */
+/* Repeatedly removes states without predecessors from the n in `queue`, whose front is reused
+ * for the removed ones. Returns how many remain. */
 static uint64_t trim(struct owcty *d, uint64_t n) {
   uint64_t gone = 0;
   for (uint64_t k = 0; k < n; k++)
@@ -166,7 +164,7 @@ static uint64_t trim(struct owcty *d, uint64_t n) {
   return n - gone;
 }
 
-/* All but the set. */
+/* Frees the work arrays, but keeps the set. */
 static void free_work(struct owcty *d) {
   struct budget *budget = d->worker->search->budget;
   budget_free(budget, BUDGET_OTHER, d->seen, set_bytes(d));
@@ -182,7 +180,7 @@ static void free_sets(struct owcty *d) {
   free_work(d);
 }
 
-/* The set is all states whose arcs are known. False if memory ran out. */
+/* Initialises the set to all states whose arcs are known. False if memory ran out. */
 static bool make_sets(struct owcty *d) {
   struct budget *budget = d->worker->search->budget;
   d->inside = budget_alloc(budget, BUDGET_OTHER, set_bytes(d));
@@ -197,7 +195,8 @@ static bool make_sets(struct owcty *d) {
   return true;
 }
 
-/* Leaves of the set what lies on accepting cycles, or between them; how many states. */
+/* Reduces the set to the accepting cycles and the states that they reach, and returns its
+ * size. */
 static uint64_t narrow(struct owcty *d) {
   uint64_t before = UINT64_MAX, left = d->known;
   while (left > 0 && left < before && !d->worker->search->stop) {
@@ -208,7 +207,7 @@ static uint64_t narrow(struct owcty *d) {
   return left;
 }
 
-/* ---- a cycle ---- */
+/* ---- reporting a cycle ---- */
 
 static uint64_t first_of(const void *context, uint64_t state) {
   const struct owcty *d = context;
@@ -220,7 +219,7 @@ static uint64_t to_of(const void *context, uint64_t arc) {
   return d->arc[arc] & ~MARKED;
 }
 
-/* The first state of a component with an accepting arc inside. */
+/* Finds a component with an accepting arc: sets d->id, and *start to its first state. */
 static bool find_component(struct owcty *d, uint64_t *start) {
   struct cut cut = {.budget = d->worker->search->budget,
                     .n = d->known,
@@ -253,7 +252,7 @@ static uint64_t region_index(void *context, uint64_t ref) {
   return ref < d->states && d->part[ref] != 0 ? d->part[ref] - 1 : REGION_NONE;
 }
 
-/* The members of the component, in the order in which they were found. */
+/* Makes the component the region, with its states in order of discovery. */
 static void make_region(struct owcty *d) {
   d->region.n = 0;
   d->region.stopped = false;
@@ -325,7 +324,7 @@ static void run_owcty(struct worker *w) {
       search_limit(w->search, SEARCH_MEMORY);
 }
 
-/* What there is no memory for is left to the end. */
+/* The early check at each doubling. Without the memory for it, it is skipped until the end. */
 static void attend_owcty(struct worker *w) {
   struct owcty *d = w->engine_own;
   struct search *s = w->search;
@@ -385,7 +384,7 @@ static bool pass_owcty(struct worker *w, struct sink *sink) {
   return fine;
 }
 
-/* Numbers are those of the order in which states are stored, in both stores. */
+/* Arcs name states by number, so the new store must number them as the old one did. */
 static bool moved_owcty(struct worker *w, const struct engine_moved *state) {
   (void)w;
   assert(state->ref == state->old_ref);

@@ -1,4 +1,4 @@
-/* region.c - walks among stored states that are fired again. */
+/* region.c - finds paths and cycles among stored states by firing them again. */
 #include "search/cycles/region.h"
 
 #include "search/fire.h"
@@ -52,7 +52,7 @@ bool region_expand(struct region *r, uint64_t i, region_visit *visit, void *cont
   return !r->stopped;
 }
 
-/* ---- ways ---- */
+/* ---- paths ---- */
 
 bool region_add(struct region *r, struct region_way *way, struct ts_event event) {
   if (way->n == way->room) {
@@ -73,21 +73,20 @@ void region_way_free(struct region *r, struct region_way *way) {
   *way = (struct region_way){0};
 }
 
-/* How a state was reached first. */
+/* How a state was first reached. */
 struct step {
-  uint64_t from; /* REGION_NONE: it was not */
+  uint64_t from; /* REGION_NONE if it has not been reached */
   struct ts_event event;
 };
 
-/* A breadth-first search from one state to another, or for an event with some of the goals. */
+/* A breadth-first search for a state, or for an event that meets a wanted goal. */
 struct walk {
   struct region *region;
   struct step *step;
   uint64_t *queue, n;
-  uint64_t to;     /* or REGION_NONE, and */
-  uint64_t wanted; /* goals */
-  uint64_t last,
-      at; /* found: the event `event` leads from the state `last` to the state `at` */
+  uint64_t to;       /* the target state, or REGION_NONE */
+  uint64_t wanted;   /* goals */
+  uint64_t last, at; /* if found: the final `event` leads from `last` to `at` */
   struct ts_event event;
   bool found;
 };
@@ -119,7 +118,7 @@ static bool reach(void *context, uint64_t from, uint64_t to, const uint8_t *row,
   return true;
 }
 
-/* Collects the goals of the events of a way from a state on, and is told where it leads. */
+/* Appends the path that the search found from `from`, including its final event. */
 static bool write_way(struct walk *w, uint64_t from, struct region_way *way) {
   struct region *r = w->region;
   const uint64_t begin = way->n;
@@ -136,7 +135,8 @@ static bool write_way(struct walk *w, uint64_t from, struct region_way *way) {
   return true;
 }
 
-/* One leg: to a state, or by an event with some of the goals. *at: where it leads. */
+/* Appends a shortest nonempty path to the state `to`, or through an event that meets a wanted
+ * goal. *at is the state where it ends. */
 static bool leg(struct region *r, uint64_t from, uint64_t to, uint64_t wanted,
                 struct region_way *way, uint64_t *at) {
   struct budget *budget = r->worker->search->budget;
@@ -165,7 +165,7 @@ bool region_walk(struct region *r, uint64_t from, uint64_t to, struct region_way
   return from == to || leg(r, from, to, 0, way, &at);
 }
 
-/* The goals of one event, which leads on from a state. */
+/* Finds one event among a state's successors, and collects its goals and target. */
 struct following {
   struct region *region;
   struct ts_event event;
@@ -184,7 +184,7 @@ static bool follow(void *context, uint64_t from, uint64_t to, const uint8_t *row
   return false;
 }
 
-/* What the events from number `begin` on come across, from a state on. */
+/* The goals met by the path's events from index `begin` on, starting in state `at`. */
 static uint64_t goals_along(struct region *r, uint64_t at, const struct region_way *way,
                             uint64_t begin) {
   struct following f = {.region = r};

@@ -1,9 +1,9 @@
-/* region.h - a set of stored states, and the events between them, for engines of cycles.
+/* region.h - a subgraph of stored states, in which the cycle engines search for paths.
  *
- * A region is given by its states in any numbering from 0 on. Its events are found by firing
- * its states again, so the store must give states back. Goals are what a cycle is to come
- * across: the marks of the product first, and more if somebody adds them (fairness.c); an event
- * has some of them.
+ * The caller numbers the region's states from 0. Edges are not stored but found by firing the
+ * states again, so the store must be able to return them. Each event meets a set of goals,
+ * which a cycle has to collect: its acceptance marks, and with fairness also processes
+ * (fairness.c).
  */
 #ifndef CAIRN_SEARCH_CYCLES_REGION_H
 #define CAIRN_SEARCH_CYCLES_REGION_H
@@ -16,45 +16,45 @@ struct region {
   struct worker *worker;
   uint64_t n;
   void *context;
-  uint64_t (*name)(void *context, uint64_t i);    /* the store's, of state i */
-  uint64_t (*index)(void *context, uint64_t ref); /* of a state by it; REGION_NONE: outside */
-  /* Goals of an event that is fired in state i, which is in the row; NULL: its marks. */
+  uint64_t (*name)(void *context, uint64_t i);    /* the ref of state i */
+  uint64_t (*index)(void *context, uint64_t ref); /* the inverse; REGION_NONE if outside */
+  /* The goals of an event fired in state i, which is in `row`. If NULL, they are its marks. */
   uint64_t (*goals)(void *goal_context, uint64_t i, const uint8_t *row, uint32_t length,
                     const struct ts_edge *edge);
   void *goal_context;
-  const uint8_t *outside; /* [i]: 1 for states that do not belong to it after all; or NULL */
+  const uint8_t *outside; /* [i]: 1 if state i is excluded; or NULL */
   struct rows rows;
   uint8_t *row;
-  bool stopped; /* memory ran out, or the search has to end */
+  bool stopped; /* memory ran out, or the search must end */
 };
 
-/* What is looked at: an event from state `from`, which is in `row`, to state `to` of the
- * region, or out of it (REGION_NONE). False ends the walk. */
+/* Called for an event from state `from`, which is in `row`, to state `to`, which is REGION_NONE
+ * outside the region. Returning false ends the expansion. */
 typedef bool region_visit(void *, uint64_t from, uint64_t to, const uint8_t *row,
                           uint32_t length, const struct ts_edge *);
 
-/* Takes memory for `worker`; the other members are the caller's. False: there is none. */
+/* Sets `worker` and allocates the rows; the caller fills in the other members. False if memory
+ * ran out. */
 bool region_open(struct region *, struct worker *);
 void region_close(struct region *);
 
-/* All events from state i. False: the walk was ended, or
- * stopped. */
+/* Calls the visitor for each event of state i. False if the visitor ended the expansion or the
+ * region is stopped. */
 bool region_expand(struct region *, uint64_t i, region_visit *, void *context);
 
-/* Events, as they are found. */
+/* A growing sequence of events. */
 struct region_way {
   struct ts_event *at;
   uint64_t n, room;
 };
-/* False if memory ran out; then the region is stopped. */
+/* Appends an event. If memory runs out, it stops the region and returns false. */
 bool region_add(struct region *, struct region_way *, struct ts_event);
 void region_way_free(struct region *, struct region_way *);
 
-/* Adds a cycle to the way that begins and ends in state `start` and comes across all goals,
- * each by a shortest way from where it is. The region must be strongly connected and have them.
- * False: stopped. */
+/* Appends a cycle through `start` that meets all `goals`, by going each time to the nearest
+ * missing one. The region must be strongly connected and have them. False if it is stopped. */
 bool region_cycle(struct region *, uint64_t start, uint64_t goals, struct region_way *);
-/* Adds a shortest way from `from` to `to`; the same. */
+/* Appends a shortest path from `from` to `to`. False if the region is stopped. */
 bool region_walk(struct region *, uint64_t from, uint64_t to, struct region_way *);
 
 #endif

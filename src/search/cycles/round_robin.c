@@ -14,7 +14,7 @@ struct state {
   uint32_t length;
 };
 
-/* What the events since the anchor have come across. */
+/* What the run has met since the anchor. */
 struct lap {
   uint64_t length, goals, enabled, disabled;
 };
@@ -33,7 +33,7 @@ struct probe {
   struct region *region;
   const struct ts *ts;
   uint64_t seed, fired;
-  uint32_t turn, anchor_turn; /* the goal of a process */
+  uint32_t turn, anchor_turn; /* whose turn it is, as a goal bit; the same at the anchor */
   struct state now, next, anchor;
   uint8_t *spare; /* a row */
   struct lap lap;

@@ -11,7 +11,8 @@
 
 /* Follows the run that `seed` selects from the region's first state, and fires about `*events`
  * events at most, which it subtracts. If the run closes a fair accepting cycle, returns the
- * cycle's length, and the empty way becomes the lasso. Otherwise 0, also if memory ran out. */
+ * cycle's length, and the initially empty path holds the lasso. Otherwise 0, also if memory ran
+ * out. */
 uint64_t round_robin_probe(struct fair *, struct region *, uint64_t seed, uint64_t *events,
                            struct region_way *);
 

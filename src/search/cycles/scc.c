@@ -1,19 +1,19 @@
-/* scc.c - cycles by strongly connected components, on the way of one depth-first search.
+/* scc.c - finds accepting cycles by strongly connected components, in one depth-first search.
  *
  * Couvreur, "On-the-fly verification of linear temporal logic" (FM 1999), as in Renault,
  * Duret-Lutz, Kordon and Poitrenaud, "Three SCC-based emptiness checks for generalized Büchi
- * automata" (LPAR 2013), section 3.1. The search is that of explore.c, depth-first, and this
- * engine is its listener. Live are the states whose component is not known to be complete; they
- * are kept in the order in which they were entered, and that is their number, in the bits of
- * the store. The roots are the live states that are first of a component as far as is known,
- * each with the marks inside of it. An event to a live state makes one component of all that
- * were entered since; if it has all marks, there is a cycle that has. When a root is left its
- * component is complete, and its states are dead.
+ * automata" (LPAR 2013), section 3.1. The search is the depth-first loop of explore.c, and this
+ * engine is its listener.
  *
- * Any number of marks is as good as one, no state is visited twice, and a cycle is found as
- * soon as all its events were fired.
+ * A state is live until its component is complete. Live states are stacked in order of entry,
+ * and each has its position, from 1, in its store bits. A root is the first state of a partial
+ * component, and carries the marks inside it. An event to a live state merges all components
+ * entered since; if the result has all marks, it contains a cycle with all marks. When the
+ * search backtracks from a root, its component is complete and its states are dead. Several
+ * marks cost no more than one, no state is visited twice, and a cycle is found as soon as all
+ * its events have been fired.
  *
- * With fairness a root also accumulates the processes that move or are disabled in its
+ * With fairness, a root also accumulates the processes that move or are disabled in its
  * component (fairness.h). That costs a second expansion, so it starts only when the component
  * has all marks: its states are surveyed then, and from there on each event adds its movers. A
  * component with all goals has a weakly fair cycle. Whether it has a strongly fair one is
@@ -35,7 +35,7 @@
 #define DEAD UINT64_C(0xFFFFFFFF)
 
 enum {
-  PROBE_SHARE = 16,  /* of the events so far, at each doubling */
+  PROBE_SHARE = 16,  /* at each doubling, probes may fire 1/16 of the events so far */
   PROBE_EVENTS = 256 /* of the shortest run */
 };
 
@@ -45,7 +45,7 @@ enum root_stage { ROOT_TRIVIAL, ROOT_CYCLIC, ROOT_SURVEYED };
 struct root {
   uint64_t number; /* of the state */
   uint64_t goals;  /* inside the component: its marks, and all goals once it is surveyed */
-  uint64_t enter;  /* of the event by which it was entered; movers only from a surveyed one */
+  uint64_t enter;  /* goals of the entering event; movers only if its source is surveyed */
   uint8_t stage;   /* enum root_stage */
 };
 
@@ -58,14 +58,14 @@ struct scc {
   const struct ts *ts;
   struct frontier_listener listener;
   uint64_t marks, goals; /* all of them; without fairness they are the same */
-  struct names live;     /* the store's names of states */
-  struct names path;     /* their numbers */
+  struct names live;     /* refs of the live states */
+  struct names path;     /* numbers of the states on the stack */
   struct root *root;
   uint64_t n_roots, roots_room;
-  struct fair *fair; /* NULL: any run counts */
-  bool is_early;     /* fairness is judged before a component is complete */
+  struct fair *fair; /* NULL without fairness */
+  bool is_early;     /* fairness is checked before a component is complete */
   struct region region;
-  uint64_t base; /* of the region: the number of its first state */
+  uint64_t base; /* the number of the region's first state */
 };
 
 static bool grow(struct scc *d) {
@@ -88,7 +88,7 @@ static bool grow(struct scc *d) {
   return d->live.n + 1 < DEAD;
 }
 
-/* Of an event of the state on top. */
+/* The goals of an event of the top state. */
 static uint64_t goals_of(const struct scc *d, const struct open *top, struct ts_event event) {
   if (top->row == NULL)
     return 0;
@@ -106,7 +106,7 @@ static uint64_t number_of(const struct scc *d, uint64_t ref) {
   return d->worker->search->store_kind->bits(d->worker->store, ref);
 }
 
-/* ---- a cycle ---- */
+/* ---- reporting a cycle ---- */
 
 static uint64_t region_name(void *context, uint64_t i) {
   const struct scc *d = context;
@@ -131,8 +131,8 @@ static void set_region(struct scc *d, uint64_t base, uint64_t end) {
   d->region.stopped = false;
 }
 
-/* The path to its first state, a way from there to the state `start`, and a cycle from there
- * through all goals, in the part of the region that `part` says. */
+/* Appends a path from the region's first state to `start`, of *stem events, and then a cycle
+ * through all goals. Only the cycle has to avoid the states that are `outside`. */
 static bool find_lasso(struct scc *d, uint64_t start, uint64_t goals, struct region_way *way,
                        uint64_t *stem) {
   struct region *r = &d->region;
@@ -144,7 +144,7 @@ static bool find_lasso(struct scc *d, uint64_t start, uint64_t goals, struct reg
   return fine && region_cycle(r, start, goals, way);
 }
 
-/* Reports the path to the region's first state, followed by a way that ends in a cycle. */
+/* Reports the stack up to the region's first state, followed by a path that ends in a cycle. */
 static bool note_lasso(struct scc *d, const struct region_way *way, uint64_t n_cycle) {
   struct worker *w = d->worker;
   struct budget *budget = w->search->budget;
@@ -241,8 +241,9 @@ static void probe(struct scc *d) {
   } while (k > 0 && left > 0 && !is_over(d));
 }
 
-/* None of this is needed for the verdict, so it is passed over if memory is short. A probe must
- * not go beyond a depth bound, or disturb memory that the model keeps outside its states. */
+/* The verdict does not depend on these early checks, so they are skipped if memory is short. A
+ * probe must not exceed a depth bound, or disturb memory that the model keeps outside its
+ * states. */
 static void look_early(struct scc *d) {
   for (uint64_t i = 0; is_strong(d) && i < d->n_roots && !is_over(d); i++)
     if (has_cycle_with(&d->root[i], d->goals))
@@ -252,7 +253,7 @@ static void look_early(struct scc *d) {
     probe(d);
 }
 
-/* ---- the path ---- */
+/* ---- listening to the search ---- */
 
 static bool entered(void *context, const struct open *top, const struct rows *rows, uint32_t i,
                     bool *keep) {
@@ -272,7 +273,8 @@ static bool entered(void *context, const struct open *top, const struct rows *ro
   return true;
 }
 
-/* An event of the state on top to row i, which was stored before. */
+/* Handles an event from the top state to the already stored row i: merges the components on the
+ * cycle that it closes, and checks the result. */
 static bool join(struct scc *d, const struct open *top, const struct rows *rows, uint32_t i) {
   const uint64_t number = number_of(d, rows->ref[i]);
   if (number == DEAD)
@@ -300,7 +302,7 @@ static bool found(void *context, const struct open *top, const struct open_range
   return fine;
 }
 
-/* The states of the component of a root that is left are dead. */
+/* Backtracking from a root completes its component, whose states become dead. */
 static bool left(void *context, const struct open *top) {
   struct scc *d = context;
   const struct store_kind *kind = d->worker->search->store_kind;
@@ -358,7 +360,8 @@ static bool open_scc(struct worker *w) {
   if (d->fair == NULL)
     return false;
   d->goals = fair_goals(d->fair);
-  d->is_early = !s->options->keep_going; /* which counts one error per complete component */
+  /* keep_going counts one error per complete component */
+  d->is_early = !s->options->keep_going;
   return true;
 }
 
@@ -378,7 +381,7 @@ static bool pass_scc(struct worker *w, struct sink *sink) {
   return fine;
 }
 
-/* Numbers move with the states, in their bits; the names of those that are live change. */
+/* A state's number migrates in its bits, but the refs of live states change. */
 static bool moved_scc(struct worker *w, const struct engine_moved *state) {
   struct scc *d = w->engine_own;
   if (state->bits != 0 && state->bits != DEAD)

@@ -1,8 +1,9 @@
-/* terminal.c - the terminal strongly connected components: those that no event leaves.
+/* terminal.c - analyses the terminal strongly connected components, which no event leaves.
  *
- * All states are visited breadth-first. Then Tarjan's algorithm fires them again, so no arc is
- * kept but those on its stack. Of the components with a flaw, the one with the earliest state
- * is reported, and the parents give a shortest trail to that state.
+ * They decide properties of nets such as liveness and reversibility. All states are first
+ * visited breadth-first. Tarjan's algorithm then fires them again, so only the arcs on its
+ * stack are kept. Of the components with a flaw, the one with the earliest state is reported,
+ * and the parent links give a shortest trail to that state.
  */
 #include "search/engine.h"
 
@@ -18,7 +19,7 @@ struct numbers {
 };
 
 struct frame {      /* a state on the path */
-  uint64_t targets; /* where those that it has yet to try begin */
+  uint64_t targets; /* where its untried successors begin in analysis.targets */
   uint32_t rank, low;
   bool leaves; /* an event from here or below leads into a complete component */
 };
@@ -31,7 +32,7 @@ struct analysis {
   struct numbers live, targets;
   struct frame *frame;
   uint64_t depth, frames_room;
-  uint32_t flaw, flawed; /* the best so far, and the first state of its component */
+  uint32_t flaw, flawed; /* the flaw to report so far, and the first state of its component */
 };
 
 static uint64_t itself(void *context, uint64_t number) {
@@ -51,7 +52,7 @@ static bool push(struct analysis *a, struct numbers *list, uint64_t number) {
   return true;
 }
 
-/* Takes an event from the top of the path to a state that was seen before. */
+/* Handles an event from the top of the path to a state that was already seen. */
 static void meet(struct analysis *a, uint32_t rank) {
   struct frame *top = &a->frame[a->depth - 1];
   top->leaves |= rank == DONE;
@@ -91,7 +92,7 @@ static const uint8_t *state_of(struct analysis *a, uint64_t state) {
   return a->region.row;
 }
 
-/* The component is the live states from this position on. */
+/* Checks the terminal component that consists of the live states from this position on. */
 static void judge(struct analysis *a, uint64_t from) {
   uint32_t first = DONE;
   for (uint64_t i = from; i < a->live.n && !a->worker->search->stop; i++) {
@@ -162,7 +163,7 @@ static bool analyse(struct analysis *a) {
   return fine || a->worker->search->stop;
 }
 
-/* After an error or a limit some states may be missing, and components would mean nothing. */
+/* After an error or a limit, states may be missing, so the components would be meaningless. */
 static void run_terminal(struct worker *w) {
   struct search *s = w->search;
   engine_explore_run(w);
