@@ -1,4 +1,5 @@
-/* around.c - firing states again, breadth-first, as far as memory allows. */
+/* around.c - explores a counterexample's neighbourhood breadth-first, as far as memory
+ * allows. */
 #include "search/error/around.h"
 
 #include "search/fire.h"
@@ -7,8 +8,8 @@
 #include "base/clock.h"
 
 enum {
-  LEAVES = 120,  /* bytes for each state that is known, for those who look at them */
-  ARCS = 8000000 /* kept, at most */
+  LEAVES = 120, /* bytes per known state that are left free for nearest.c */
+  ARCS = 8000000
 };
 
 bool around_open(struct around *a, struct worker *w) {
@@ -56,15 +57,16 @@ uint32_t around_find(struct around *a, const uint8_t *state, uint32_t length) {
   return a->rows.answer[0] == STORE_OLD ? (uint32_t)a->rows.ref[0] : AROUND_NONE;
 }
 
-/* ---- their events ---- */
+/* ---- expansion ---- */
 
-/* Successors of the state in the row. */
+/* Stores the successors of the state in a->row and records their arcs. False if memory ran
+ * out. */
 static bool add_rows(struct around *a, uint32_t length) {
   const struct search *s = a->worker->search;
   struct rows *rows = &a->rows;
   worker_hash_states(a->worker, rows, a->row, length);
   const uint32_t n = rows->batch.n, put = a->kind->put(a->work, rows, 0, n);
-  for (uint32_t i = 0; i < put; i++) /* also where there is no room for their arcs */
+  for (uint32_t i = 0; i < put; i++) /* counted first, in case the arcs do not fit */
     a->n += rows->answer[i] == STORE_NEW;
   for (uint32_t i = 0; i < put; i++) {
     const struct ts_event event = rows->batch.edge[i].event;
@@ -83,7 +85,7 @@ static bool add_rows(struct around *a, uint32_t length) {
   return put == n;
 }
 
-/* All events of the next state. */
+/* Fires all events of the next state. */
 static bool fire(struct around *a) {
   const struct search *s = a->worker->search;
   struct ts_batch *batch = &a->rows.batch;
@@ -98,8 +100,8 @@ static bool fire(struct around *a) {
   return true;
 }
 
-/* Room for the arcs of one more state, and for those who look at all of them; and nobody wants
- * it to stop. */
+/* True if another state may be expanded: the size limits hold, enough memory is left for
+ * searching the graph, and the user has not interrupted. */
 static bool has_room(struct around *a) {
   struct budget *budget = a->worker->search->budget;
   const uint64_t limit = budget_limit(budget), used = budget_used_all(budget);

@@ -1,7 +1,7 @@
-/* around.h - the product around a lasso: states that are fired again, and what leads where.
+/* around.h - the neighbourhood of a counterexample, explored again as an explicit graph.
  *
- * They are in a store of their own, which is exact and numbers them in the order in which they
- * were found; so it does not matter what the search knows of its states.
+ * Shortening searches this graph. It has its own exact store, which numbers states in order of
+ * discovery, so it does not depend on the store of the search.
  */
 #ifndef CAIRN_SEARCH_ERROR_AROUND_H
 #define CAIRN_SEARCH_ERROR_AROUND_H
@@ -12,7 +12,7 @@
 #define AROUND_MARKED UINT32_C(0x80000000)
 
 struct around_arc {
-  uint32_t to; /* a state, and AROUND_MARKED where it has the first mark */
+  uint32_t to; /* the target, plus AROUND_MARKED if the event has the first mark */
   struct ts_event event;
 };
 
@@ -24,29 +24,28 @@ struct around {
   struct rows rows;
   uint8_t *row;
   uint64_t n;      /* states */
-  uint64_t fired;  /* of so many the arcs are known: */
-  uint64_t *first; /* their first ones, and an end */
+  uint64_t fired;  /* states expanded, whose arcs are known */
+  uint64_t *first; /* [state]: its first arc; entry `fired` ends the last list */
   struct around_arc *arc;
   uint64_t n_arcs, firsts_room, arcs_room;
-  uint64_t
-      level_end;  /* states after this one are a level deeper than the next that is fired, */
-  uint32_t level; /* which is so many events from one that was added */
-  bool stopped;   /* there is no more memory, a call of the model's code took too long, or the
-                   * user wants it to stop */
+  uint64_t level_end; /* the first state of the next level */
+  uint32_t level;     /* distance of the next state to expand from the added ones */
+  bool stopped; /* out of memory, a call of the model took too long, or the user interrupted */
 };
 
-/* False: there is no memory. It can be closed then, too. */
+/* False if memory ran out; around_close() works even then. */
 bool around_open(struct around *, struct worker *);
 void around_close(struct around *);
 
-/* The number of a state; around_add() adds it if it is new. AROUND_NONE: it is not there. */
+/* Both return a state's number, or AROUND_NONE. around_add() adds a new state as a starting
+ * point, and fails only if there is no space. */
 uint32_t around_add(struct around *, const uint8_t *state, uint32_t length);
 uint32_t around_find(struct around *, const uint8_t *state, uint32_t length);
 
-/* Goes on firing states breadth-first from those that were added: until so many were fired, or
- * so many are known, or only those are left that are `levels` - 1 events away or more. */
+/* Continues the breadth-first expansion from the added states, until `fired` states are
+ * expanded, `known` are discovered, or all others are at least `levels` - 1 events away. */
 void around_explore(struct around *, uint64_t fired, uint64_t known, uint32_t levels);
-/* Whether none nearer is left. */
+/* True if all states nearer than that have been expanded. */
 static inline bool around_is_done(const struct around *a, uint32_t levels) {
   return a->fired == a->n || a->level + 1 >= levels;
 }
@@ -55,7 +54,7 @@ static inline uint32_t around_to(const struct around *a, uint64_t arc) {
   return a->arc[arc].to & ~AROUND_MARKED;
 }
 
-/* From which on the arcs of a state are; for states that were not fired there are none. */
+/* The index of a state's first arc. An unexpanded state has an empty list. */
 static inline uint64_t around_first(const struct around *a, uint64_t state) {
   return a->first[state < a->fired ? state : a->fired];
 }

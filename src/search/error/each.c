@@ -1,7 +1,7 @@
-/* each.c - counting errors, and the numbered trails that are handed out during a search.
+/* each.c - counts errors, and writes the numbered trails that are requested during a search.
  *
- * A trail is made at once, because the stack and the tree soon forget it. Following parents
- * fires events again, so the model's C memory is put back afterwards.
+ * A trail is made at once, because the stack and the tree soon lose the path. Following parent
+ * links fires events again, so the model's C memory is restored afterwards.
  */
 #include "search/core.h"
 
@@ -16,7 +16,8 @@ bool worker_count_error(struct worker *w) {
   return true;
 }
 
-/* Leaves the trail alone if it cannot be made. Returns the events to be freed, or NULL. */
+/* Leaves *trail unchanged if it cannot be made. Returns the array of *bytes bytes that the
+ * caller must free, or NULL. */
 static struct ts_event *make_trail(struct search *s, const struct search_found *found,
                                    struct search_trail *trail, size_t *bytes) {
   if (s->way.of == WAY_NONE)
@@ -57,7 +58,7 @@ void search_tell_lasso(struct search *s, const struct search_error *error) {
     s->options->trails.write(s->options->trails.context, s->result->next_trail++, error);
 }
 
-/* What the code asked for while events were fired for another purpose does not count. */
+/* Discards requests that the model's code made while events were fired for another purpose. */
 void search_open_requests(struct search *s) {
   s->requests->n = 0;
   *s->requests->next = s->result->next_trail;

@@ -1,11 +1,10 @@
-/* errors.c - what is wrong with a state or an event, and which error is the first.
+/* errors.c - detects safety errors in states and events, and decides which one is reported.
  *
- * Errors are found in another order than they are to be reported, because rows
- * gather before they are stored. So each has a key: the length of its trail, if
- * the order of the search keeps to depths, and its place in the order of the
- * rows; a row that holds no state counts as just before the row that takes its
- * place. The smallest key is reported, which makes the result independent of
- * the size of batches.
+ * Rows are gathered before they are stored, so errors are not found in the order in which they
+ * should be reported. Each error therefore has a key: the length of its trail, and then its
+ * position in the sequence of rows. A row without a state counts as just before the next row. A
+ * breadth-first search reports the error with the smallest key, which makes the result
+ * independent of the batch size; other orders report the first one found.
  */
 #include "search/core.h"
 
@@ -18,6 +17,7 @@ struct finding {
   struct search_found at;
 };
 
+/* Counts an error, and makes it the search's result if it is the first or has a smaller key. */
 static void note(struct worker *w, const struct finding *found) {
   struct search *s = w->search;
   struct search_error *error = &s->result->error;

@@ -1,7 +1,8 @@
-/* lasso.c - an error that is a cycle: noted once the way was gone again.
+/* lasso.c - validates and records counterexamples that end in a cycle.
  *
- * A store that may take one state for another can close a cycle that is none; such a lasso is
- * dropped, and the search goes on. One of an exact store that does not hold is a fault of ours.
+ * A lossy store may confuse two states and close a spurious cycle. Its lassos are therefore
+ * replayed at once; a spurious one is dropped and the search continues. With an exact store, a
+ * lasso that does not replay is an internal error.
  */
 #include "search/core.h"
 #include "search/error/walk.h"
@@ -13,10 +14,10 @@
 
 struct walk {
   const struct ts *ts;
-  uint32_t begins; /* the event after which the cycle begins */
+  uint32_t begins; /* the number of events before the cycle */
   uint32_t n;
   uint64_t marks;          /* of the cycle's events so far */
-  uint8_t *start, *before; /* states: where the cycle begins, and before the next event */
+  uint8_t *start, *before; /* the cycle's first state; the state before the next event */
   uint32_t start_length, before_length;
   size_t stride;
   bool closes;
@@ -40,7 +41,8 @@ static bool step(void *context, uint32_t n, const struct ts_edge *edge, const ui
   return true;
 }
 
-/* In rows of a batch that is not in use. */
+/* True if the trail replays and its cycle closes with all marks. Overwrites the batch's
+ * rows. */
 static bool cycles_in(const struct ts *ts, const struct search_trail *trail,
                       struct ts_batch *rows) {
   const uint32_t n_marks = ts->shape->n_marks;
@@ -96,11 +98,11 @@ bool worker_note_cycle(struct worker *w, const struct ts_event *event, uint64_t 
     return true;
   *error = (struct search_error){.kind = kind, .index = TS_NONE, .trail.initial = TS_NONE};
   if (n == 0)
-    return true; /* nobody wants to know the way */
+    return true; /* no trail is wanted */
   s->result->trail_bytes = n * sizeof *event;
   error->trail.event = budget_alloc(s->budget, BUDGET_OTHER, s->result->trail_bytes);
   if (error->trail.event == NULL)
-    return true; /* a verdict without its trail */
+    return true; /* the verdict stands without its trail */
   memcpy(error->trail.event, event + 1, (n - 1) * sizeof *event);
   error->trail.initial = trail.initial;
   error->trail.n_events = trail.n_events;

@@ -1,14 +1,16 @@
-/* nearest.c - the shortest lasso in a part of the product that is known.
+/* nearest.c - finds the shortest lasso in the graph of around.h.
  *
- * First by accepting events, nearest first: for one from u to v a search from v looks for the
- * nearest state on the shortest way to u, and there the cycle begins. That finds short lassos
- * soon, but where another way to u would be better it is not the shortest one. Then by the
- * places where a cycle may begin, nearest first: a shortest accepting cycle through the place,
- * by a search in two layers, of which the second is entered by an accepting event.
+ * The first phase tries the accepting events, nearest first. For one from u to v, it searches
+ * from v for the nearest state on the shortest path to u, where the cycle then begins. This
+ * finds short lassos quickly, but not the shortest if another path to u is better.
  *
- * Each search ends where the lasso would be no shorter than the best so far, and stays within a
- * component; all of them together look at a number of arcs that is a multiple of how many there
- * are. If that was enough there is no shorter lasso.
+ * The second phase tries each state as the start of the cycle, nearest first. It finds a
+ * shortest accepting cycle through the state by a search in two copies, or layers, of the
+ * graph; an accepting event leads into the second.
+ *
+ * Each search stays within one strongly connected component, and stops where it cannot beat the
+ * best lasso. The total effort is linear in the number of arcs. If that suffices, the result is
+ * the shortest lasso.
  */
 #include "search/error/nearest.h"
 
@@ -17,20 +19,20 @@
 #include <string.h>
 
 enum {
-  LOOKS = 16,         /* at each arc, on average, */
-  FEW_LOOKS = 1000000 /* and so many more */
+  LOOKS = 16,         /* arc visits per arc of the graph, */
+  FEW_LOOKS = 1000000 /* plus this many */
 };
 
-/* On the shortest way to a state: the one before, how many events it is from state 0, and the
- * last of them. */
+/* A state in the shortest-path tree: its parent, its distance from state 0, and the arc to
+ * it. */
 struct node {
   uint32_t before, depth, arc;
 };
 
-/* Where a search for the way back came from. A place is a state, and n more in the second
+/* How a cycle search reached a vertex. A vertex is a state number, plus around->n in the second
  * layer. */
 struct step {
-  uint32_t stamp, from, arc; /* stamp: of that search; from: a place */
+  uint32_t stamp, from, arc; /* stamp identifies the search; from is a vertex */
 };
 
 struct nearest {
@@ -39,18 +41,18 @@ struct nearest {
   struct node *node;
   uint32_t *order; /* states, nearest first */
   uint64_t reached;
-  uint64_t *part;    /* by state: its component */
-  bool *accepts;     /* by component, from 0 on: there is an accepting event inside */
-  struct step *step; /* by place */
-  uint32_t *queue;   /* of places */
-  uint32_t *on_way;  /* by state: the stamp of the last event whose way it is on */
+  uint64_t *part;    /* [state]: its component, from 0 */
+  bool *accepts;     /* [component]: it has an accepting event inside */
+  struct step *step; /* [vertex] */
+  uint32_t *queue;   /* of vertices */
+  uint32_t *on_way;  /* [state]: the stamp of the last search with the state on its path */
   uint32_t stamp;
-  uint64_t looks; /* left */
+  uint64_t looks; /* arc visits that remain */
   struct nearest_lasso *lasso;
   bool found;
 };
 
-/* An array with an item for each state. */
+/* Allocates a zeroed array with one item per state. */
 static void *clear(const struct nearest *d, size_t item) {
   void *at = budget_alloc(d->budget, BUDGET_OTHER, (d->around->n + 1) * item);
   if (at != NULL)
@@ -62,7 +64,7 @@ static void release(const struct nearest *d, void *at, size_t item) {
   budget_free(d->budget, BUDGET_OTHER, at, (d->around->n + 1) * item);
 }
 
-/* ---- the way to a state ---- */
+/* ---- shortest paths from state 0 ---- */
 
 static void find_ways(struct nearest *d) {
   const struct around *a = d->around;
@@ -82,7 +84,7 @@ static void find_ways(struct nearest *d) {
   }
 }
 
-/* The events of the way to a state, which begin at the first one of the lasso. */
+/* Writes the shortest path to a state as the first events of the lasso. */
 static void write_way(struct nearest *d, uint32_t to) {
   for (uint32_t at = to; d->node[at].before != AROUND_NONE; at = d->node[at].before)
     d->lasso->event[d->node[at].depth - 1] = d->around->arc[d->node[at].arc].event;
@@ -121,10 +123,10 @@ bool nearest_stem(const struct around *a, const uint32_t *state, uint32_t n,
   return found;
 }
 
-/* ---- by accepting events ---- */
+/* ---- first phase: accepting events ---- */
 
-/* The node on the way to u, in its component, that is nearest from v, and how far that is;
- * AROUND_NONE: none is near enough for a lasso that is shorter. */
+/* Searches from v, within u's component, for the nearest state on the shortest path to u, and
+ * sets *length to its distance. AROUND_NONE if none is near enough for a shorter lasso. */
 static uint32_t come_back(struct nearest *d, uint32_t u, uint32_t v, uint32_t *length) {
   const struct around *a = d->around;
   uint32_t n = 0, end = 1;
@@ -158,14 +160,13 @@ static uint32_t come_back(struct nearest *d, uint32_t u, uint32_t v, uint32_t *l
   return AROUND_NONE;
 }
 
-/* The events on the way of a search from one place to another are the last ones up to `end`. */
+/* Writes the last search's path between two vertices, so that it ends before event `end`. */
 static void write_back(struct nearest *d, uint32_t from, uint32_t to, uint32_t end) {
   for (uint32_t at = to; at != from; at = d->step[at].from)
     d->lasso->event[--end] = d->around->arc[d->step[at].arc].event;
 }
 
-/* The best so far: the way to the state u, the arc, and `back` events to where the cycle
- * begins. */
+/* Records a new best lasso: the path to u, the arc, and `back` events to the cycle's start. */
 static void write_lasso(struct nearest *d, uint32_t u, uint64_t arc, uint32_t back,
                         uint32_t begins) {
   struct nearest_lasso *lasso = d->lasso;
@@ -178,7 +179,7 @@ static void write_lasso(struct nearest *d, uint32_t u, uint64_t arc, uint32_t ba
   d->found = true;
 }
 
-/* An arc of the state u. */
+/* True if this arc of state u is accepting and stays in its component. */
 static bool is_accepting(const struct nearest *d, uint64_t u, uint64_t arc) {
   return (d->around->arc[arc].to & AROUND_MARKED) != 0 &&
          d->part[around_to(d->around, arc)] == d->part[u];
@@ -201,10 +202,10 @@ static void look_back(struct nearest *d) {
   }
 }
 
-/* ---- by places ---- */
+/* ---- second phase: cycles through a state ---- */
 
-/* The best so far: n events, of which the last one leads from a place back to where the cycle
- * begins. */
+/* Records a new best lasso of n events, whose final `arc` leads from the vertex `last` back to
+ * the cycle's start. */
 static void write_cycle(struct nearest *d, uint32_t begins, uint32_t last, uint64_t arc,
                         uint32_t n) {
   struct nearest_lasso *lasso = d->lasso;
@@ -216,7 +217,8 @@ static void write_cycle(struct nearest *d, uint32_t begins, uint32_t last, uint6
   d->found = true;
 }
 
-/* The shortest accepting cycle through a state, if that makes a lasso that is shorter. */
+/* Finds the shortest accepting cycle through a state, and records it if the lasso is
+ * shorter. */
 static void go_round(struct nearest *d, uint32_t begins) {
   const struct around *a = d->around;
   const uint32_t layer = (uint32_t)a->n;

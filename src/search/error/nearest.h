@@ -1,21 +1,21 @@
-/* nearest.h - the shortest lasso, or stem, in a part of the product that is known. */
+/* nearest.h - finds the shortest lasso or stem in the graph of around.h. */
 #ifndef CAIRN_SEARCH_ERROR_NEAREST_H
 #define CAIRN_SEARCH_ERROR_NEAREST_H
 
 #include "search/error/around.h"
 
-/* A lasso; there is room for fewer events than `most`. */
+/* A lasso, which must have fewer than `most` events. The caller supplies `event`. */
 struct nearest_lasso {
   struct ts_event *event;
   uint32_t n, n_cycle, most;
 };
 
-/* A lasso from state 0 on whose cycle has the first mark. False: there is none
- * of fewer than `most` events, or memory ran out. */
+/* Finds a lasso from state 0 whose cycle has the first mark. False if there is none of fewer
+ * than `most` events, or memory ran out. */
 bool nearest_lasso(const struct around *, struct nearest_lasso *);
 
-/* A way from state 0 to the nearest of n states (AROUND_NONE: not known), as the stem of a
- * lasso: `which` of them. False: none is fewer than `most` events away, or memory ran out. */
+/* Finds a shortest path from state 0 to any of n states, and sets *which to its index. Entries
+ * may be AROUND_NONE. False if none is fewer than `most` events away, or memory ran out. */
 bool nearest_stem(const struct around *, const uint32_t *state, uint32_t n,
                   struct nearest_lasso *, uint32_t *which);
 

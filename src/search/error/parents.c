@@ -1,17 +1,15 @@
-/* parents.c - a tree of states as the string of its degrees, one after the other.
+/* parents.c - encodes the breadth-first tree as a sequence of unary degrees.
  *
- * Where states are expanded in the order of their numbers, and numbered in the
- * order in which they are found, the parents of states 0, 1, 2 … never descend. Then
- * the list of parents is a string of bits: for each state as many zeros as its parent
- * is farther on than the one before, and a one. (Jacobson, Space-efficient static
- * trees and graphs, 1989, calls such strings level-order unary degree sequences.) With
- * n states there are n ones and at most n zeros. The parent of state i is the number of
- * zeros in front of one number i. These are counted from the end backwards, one
- * state after the other on the way to the initial one, so that the whole way costs one
- * pass over the string.
+ * If states are numbered in order of discovery and expanded in that order, the parents of
+ * states 0, 1, 2 … never decrease. Each state is then written as one zero for each step by
+ * which its parent exceeds the previous state's, followed by a one. (Jacobson, "Space-efficient
+ * static trees and graphs", 1989, calls this a level-order unary degree sequence.) For n states
+ * there are n ones and at most n zeros. The parent of state i is the number of zeros before the
+ * i-th one. A path is decoded from its last state backwards, so all of it costs one pass over
+ * the bits.
  *
- * After it, a byte per state says which of its parent's successors it was. The few
- * that are the 256th or later are in a list.
+ * In addition, a byte per state says which of its parent's successors it was. The few indices
+ * of 255 or more are in a separate list.
  */
 #include "search/error/parents.h"
 
@@ -35,7 +33,7 @@ void parents_free(struct parents *p) {
   parents_init(p, budget);
 }
 
-/* A larger size, in whole pages. */
+/* The next larger size, at least `least` bytes, in whole pages. */
 static uint64_t next_size(uint64_t bytes, uint64_t least) {
   uint64_t next = bytes < 64 * PARENTS_PAGE ? 2 * bytes : bytes + bytes / 8;
   next = next < least ? least : next;
@@ -43,7 +41,7 @@ static uint64_t next_size(uint64_t bytes, uint64_t least) {
   return (next + unit - 1) / unit * unit;
 }
 
-/* A mapping of other size, NULL if the budget is exhausted. */
+/* Creates or resizes a mapping. NULL if the budget is exhausted. */
 static void *resize(struct budget *budget, void *old, uint64_t bytes, uint64_t next) {
   return old ? budget_remap(budget, BUDGET_PARENTS, old, bytes, next, next >= BUDGET_HUGE)
              : budget_map(budget, BUDGET_PARENTS, next, false);
@@ -131,7 +129,7 @@ struct parents_step parents_next(const struct parents *p, struct parents_walk *w
   return step;
 }
 
-/* Memory for what is to be loaded. */
+/* Allocates the arrays with the capacities from a checkpoint. */
 static bool make(struct parents *p, uint64_t bits, uint64_t nth, uint64_t far) {
   const uint64_t most = UINT64_C(1) << 48;
   if (bits > most || nth > most || far > most || bits % 64 != 0)

@@ -1,9 +1,9 @@
-/* parents.h - for every state how it was first reached, in little more than a byte.
+/* parents.h - parent links for counterexamples, in little more than a byte per state.
  *
- * For orders that expand states as they were found: then the parents of states 0,
- * 1, 2 … ascend, and follow from one bit per state and one per parent. What is kept
- * besides is which of its parent's successors a state was; so the way to a state
- * is found from the initial state forwards, and the store is not asked. See parents.c.
+ * This needs an order that expands states in order of discovery. The parents of states 0, 1, 2
+ * … then never decrease, and take one bit per state and one per parent. Each state also records
+ * which of its parent's successors it was, so its path can be recomputed from the initial state
+ * without the store. See parents.c.
  */
 #ifndef CAIRN_SEARCH_ERROR_PARENTS_H
 #define CAIRN_SEARCH_ERROR_PARENTS_H
@@ -15,18 +15,18 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-struct parents_far { /* what does not fit a byte */
+struct parents_far { /* a successor index that does not fit in a byte */
   uint64_t id;
   uint32_t nth;
 };
 
 struct parents {
   uint64_t n;         /* states */
-  uint64_t initial;   /* the first N have no parent */
+  uint64_t initial;   /* number of initial states, which come first */
   uint64_t last;      /* parent of the last state */
-  uint64_t end, room; /* bits in use, bits that there are */
+  uint64_t end, room; /* bits in use and allocated */
   uint64_t *bit;
-  uint8_t *nth; /* by id; 255: look among the far ones */
+  uint8_t *nth; /* [id]: its successor index; 255 if that is in `far` */
   uint64_t nth_room;
   struct parents_far *far; /* by ascending id */
   uint64_t n_far, far_room;
@@ -35,23 +35,23 @@ struct parents {
 
 /* How a state was first reached. */
 struct parents_step {
-  uint64_t parent; /* UINT64_MAX: it is an initial state */
-  uint32_t nth;    /* among the parent's successors, or the initial states */
+  uint64_t parent; /* UINT64_MAX for an initial state */
+  uint32_t nth;    /* index among the parent's successors, or among the initial states */
 };
 
 void parents_init(struct parents *, struct budget *);
 void parents_free(struct parents *);
 
-/* Saves them, or loads them into empty ones. False if memory ran out or the sink refused. */
+/* Saves the links, or loads them into an empty struct. False if memory ran out or the file was
+ * refused. */
 bool parents_pass(struct parents *, struct sink *);
 
 /* Slow paths of parents_add. */
 bool parents_extend(struct parents *, uint64_t end);
 bool parents_add_far(struct parents *, uint32_t nth);
 
-/* Adds the state whose id is the number of calls so far; its parent must not be
- * before that of the state before. False, and nothing happened, if the budget is
- * exhausted. */
+/* Adds the next state. Its parent must not be lower than that of the previous state. False,
+ * with nothing changed, if the budget is exhausted. */
 static inline bool parents_add(struct parents *p, uint64_t parent, uint32_t nth) {
   assert(parent >= p->last);
   uint64_t at = p->end + (parent - p->last);
@@ -66,23 +66,23 @@ static inline bool parents_add(struct parents *p, uint64_t parent, uint32_t nth)
   return true;
 }
 
-/* The same for an initial state; all of them come first. */
+/* Adds an initial state. All of them must come first. */
 bool parents_add_initial(struct parents *, uint32_t nth);
 
-/* Where the states looked up last were; begins as {0}. */
+/* The position of a backward scan by parents_get(); starts as {0}. */
 struct parents_cursor {
   bool begun;
-  uint64_t word, ones; /* ones in the words in front of it */
+  uint64_t word, ones; /* a word of `bit`, and the number of ones before it */
 };
 
-/* The steps to states 0, 1, 2 …; begins as {0}. */
+/* The position of a forward scan over states 0, 1, 2 … by parents_next(); starts as {0}. */
 struct parents_walk {
   uint64_t id, bit;
 };
 
 struct parents_step parents_next(const struct parents *, struct parents_walk *);
 
-/* The step to a state; with the same cursor only states before it can be asked for next. */
+/* The link of a state. Successive calls with one cursor must have decreasing ids. */
 struct parents_step parents_get(const struct parents *, struct parents_cursor *, uint64_t id);
 
 #endif

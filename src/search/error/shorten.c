@@ -1,17 +1,16 @@
-/* shorten.c - a counterexample made shorter, by a bounded effort.
+/* shorten.c - shortens a counterexample, with bounded effort.
  *
- * A depth-first search finds long ways, and the first cycle that it comes to is seldom the
- * nearest. So the product is visited again (around.h): breadth-first from the initial state,
- * and if that is cut short and finds nothing, from all states of the lasso. Where there is one
- * mark, the shortest lasso there (nearest.h) takes the place of the one found; with several
- * marks or fairness the cycle stays as it is, and the shortest way to one of its states becomes
- * the stem.
+ * Depth-first search finds long paths, and its first cycle is seldom the nearest. So the
+ * product is explored again (around.h), breadth-first from the initial state. If that is cut
+ * short without a gain, it is explored from all states of the lasso. With one mark, the
+ * shortest lasso in that graph (nearest.h) replaces the original. With several marks or
+ * fairness, the cycle stays, and the shortest path to one of its states becomes the stem.
  *
- * The more of the product is known the shorter lassos it has, and the shorter they are the less
- * of it has to be known: so what is known is looked at again and again while it grows.
+ * A larger graph has shorter lassos, and a shorter lasso bounds the depth that is worth
+ * exploring. The graph is therefore searched repeatedly while it grows.
  *
- * A path without a cycle is replaced by the shortest one to the same error among the states
- * around it. Then the steps that the error does not need are removed (slice.c).
+ * A trail without a cycle is replaced by the shortest path to the same error in its
+ * neighbourhood. Then the steps that the error does not need are removed (slice.c).
  */
 #include "search/error/nearest.h"
 #include "search/error/walk.h"
@@ -23,15 +22,15 @@
 #include <string.h>
 
 enum {
-  FIRED = 1000000, /* states, at most */
-  FEW = 25000,     /* stored states, or more, count as that many */
-  MORE = 3,        /* times as many new ones */
-  FIRST = 500,     /* states that are fired before a first look; the next one is after */
-  GROWS = 8,       /* times as many */
-  ROUNDS = 4,      /* of shortening a path, at most; one more follows if it has lost */
-  GAIN = 8,        /* one of so many events */
-  PART = 16,       /* a round looks at that part of the stored states, or at FEW */
-  ENDS = 4096      /* states with the error that are compared */
+  FIRED = 1000000, /* states to expand */
+  FEW = 25000,     /* a search that stored fewer states counts as having this many */
+  MORE = 3,        /* new states allowed per stored or expanded one */
+  FIRST = 500,     /* states expanded before the first search for a lasso, */
+  GROWS = 8,       /* and the factor from one search to the next */
+  ROUNDS = 4,      /* of shortening a path; another round follows only if */
+  GAIN = 8,        /* the last one removed more than 1/MIN_GAIN of the events */
+  PART = 16,       /* a round expands 1/ROUND_SHARE of the stored states, or MIN_STATES */
+  ENDS = 4096      /* error states that are compared */
 };
 
 struct shorten {
@@ -39,9 +38,10 @@ struct shorten {
   struct search_trail *trail;
   struct around around;
   bool plain;             /* one mark and no fairness: any cycle with the mark will do */
-  struct ts_event *event; /* room for another lasso */
-  uint32_t *state; /* not plain: of the cycle, state[i] is where its event i is fired; and the
-                    * first once more */
+  struct ts_event *event; /* scratch for another trail */
+  /* Unless `plain`, state[i] is where the cycle's event i is fired, and the first state is
+   * repeated at the end. For a trail without a cycle, these are the error states. */
+  uint32_t *state;
 };
 
 static uint32_t begins(const struct shorten *d) {
@@ -79,7 +79,7 @@ static bool replay(struct shorten *d, walk_step *step) {
   return walk_replay(d->search->ts, d->trail, &d->search->worker->walk, step, d);
 }
 
-/* ---- what is known ---- */
+/* ---- searching the graph ---- */
 
 static bool look_for_lasso(struct shorten *d) {
   struct search_trail *trail = d->trail;
@@ -107,13 +107,14 @@ static bool look_for_stem(struct shorten *d) {
   return true;
 }
 
-/* States that are further than this are of no use. */
+/* The distance beyond which states cannot shorten the lasso. */
 static uint32_t levels(const struct shorten *d) {
   return d->plain ? d->trail->n_events : begins(d);
 }
 
-/* Visits the product from the initial state on, or from all states of the lasso. Whether the
- * lasso became shorter; *all: there is no way to make it shorter still. */
+/* Explores the product from the states that `add` supplies: the initial one, or all of the
+ * lasso. Returns true if the lasso became shorter. Sets *all if every useful state was
+ * explored. */
 static bool look_around(struct shorten *d, walk_step *add, bool *all) {
   struct around *a = &d->around;
   const uint64_t stored = d->search->worker->figures.stored;
@@ -207,6 +208,7 @@ static void shorten_path(struct shorten *d) {
   budget_free(d->search->budget, BUDGET_OTHER, d->state, states);
 }
 
+/* A long-running call of the model's code is aborted, since shortening is optional. */
 static bool asks_to_stop(void *context) {
   (void)context;
   return true;
@@ -214,7 +216,8 @@ static bool asks_to_stop(void *context) {
 
 void search_shorten_trail(struct search *s) {
   struct search_trail *trail = &s->result->error.trail;
-  /* What is not matched depends on where a state was entered first, and may not be met anew. */
+  /* With unmatched variables or changed C memory, successors depend on the path taken, so a new
+   * exploration might not meet the same states. */
   if (s->options->as_found || trail->n_events == 0 || s->ts->remembers != NULL ||
       ts_memory_has_changed(s->ts))
     return;

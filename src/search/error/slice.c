@@ -12,7 +12,7 @@
 #include <string.h>
 
 enum {
-  FIRES = 200000,  /* events that are fired, at most */
+  FIRES = 200000,
   BYTES = 16 << 20 /* for the states of the trail */
 };
 
@@ -37,8 +37,8 @@ static bool keep_state(void *context, uint32_t n, const struct ts_edge *edge,
   return true;
 }
 
-/* Fires the events after one in the state before it. Returns the number of the first event
- * that is not needed for the error, or 0 if the error is not reached. */
+/* Replays the trail without the event `omitted`. Returns the index after the event at which the
+ * error occurs, or 0 if it does not. */
 static uint32_t end_without(struct slice *d, uint32_t omitted) {
   struct worker *w = d->worker;
   const bool in_event = w->search->result->error.in_last_event;

@@ -1,9 +1,8 @@
-/* trail.c - the way to an error: found again, and gone again before it is believed.
+/* trail.c - builds the trail of an error, and replays it before it is reported.
  *
- * Depth-first has the way on its stack, and a tree of open states has it. Otherwise it is known
- * of which state each was which successor first, and the way is gone from the initial state.
- * Either way the trail is replayed by firing its events one by one, and must end in the error
- * that was noted.
+ * The depth-first stack and the tree of open states hold the path's events. Parent links only
+ * say which successor each state was, so the path is recomputed from the initial state. In
+ * every case the trail is replayed event by event, and must end in the recorded error.
  */
 #include "search/core.h"
 #include "search/error/walk.h"
@@ -22,7 +21,7 @@ const uint8_t *worker_walk_initial(struct worker *w, uint32_t which, uint32_t *l
   return row;
 }
 
-/* Rows without a state do not count. */
+/* Model errors have no successor state and are not counted. */
 bool worker_follow(struct worker *w, const uint8_t *row, uint32_t *length, uint32_t by,
                    uint32_t nth, struct ts_event *event) {
   const struct ts *ts = w->search->ts;
@@ -55,7 +54,7 @@ bool worker_follow(struct worker *w, const uint8_t *row, uint32_t *length, uint3
   return false;
 }
 
-/* Room for a trail of n events after the one that names the initial state. */
+/* Allocates a trail of n events, plus the one that names the initial state. */
 static bool make_room(struct search *s, uint64_t n) {
   struct search_error *error = &s->result->error;
   if (n >= TS_NONE)
@@ -66,20 +65,20 @@ static bool make_room(struct search *s, uint64_t n) {
   return error->trail.event != NULL;
 }
 
-/* Moves the initial state out of the list of events: the trail is complete. */
+/* Completes a trail by moving the initial state out of its list of events. */
 static void seal(struct search_trail *trail) {
   trail->initial = trail->event[0].choice;
   memmove(trail->event, trail->event + 1, trail->n_events * sizeof *trail->event);
 }
 
-/* Makes the trail of the error found; false: the way does not lead there. Where memory runs
- * out there is none. */
+/* Builds the trail of the recorded error. False if the path is broken. If memory runs out, it
+ * returns true without a trail. */
 static bool make_trail(struct search *s) {
   struct search_trail *trail = &s->result->error.trail;
   const struct search_found *found = &s->found;
   const enum search_error_kind kind = s->result->error.kind;
   if (kind == SEARCH_ACCEPTANCE || kind == SEARCH_NONPROGRESS)
-    return true; /* only the engine knew the lasso, and had no memory to keep it */
+    return true; /* only the engine knew the lasso, and it kept none */
   bool has_event = found->number == STORE_NONE || found->event.action != TS_NONE;
   uint64_t n = s->way.path(s, found->number, NULL);
   if (!make_room(s, n + has_event - 1))
@@ -115,7 +114,7 @@ bool worker_is_error_state(struct worker *w, const uint8_t *row, uint32_t length
   const struct ts *ts = w->search->ts;
   const struct search_error *error = &w->search->result->error;
   const struct ts_code *code = ts_code(ts);
-  if (error->kind >= SEARCH_UNBOUNDED) /* no single state shows it */
+  if (error->kind >= SEARCH_UNBOUNDED) /* a flaw of a net, which no single state shows */
     return true;
   if (error->kind == SEARCH_DEADLOCK || error->kind == SEARCH_INVALID_END) {
     struct ts_event cursor = {0, 0};

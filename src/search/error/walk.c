@@ -1,4 +1,4 @@
-/* walk.c - trails are replayed: their events fired one by one from the initial state. */
+/* walk.c - replays a trail by firing its events one by one from the initial state. */
 #include "search/error/walk.h"
 #include "search/core.h"
 

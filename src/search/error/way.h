@@ -1,9 +1,9 @@
-/* way.h - who knows the way to a state: the stack, the tree of open states, or the parents.
+/* way.h - the source of the path to a state: the stack, the tree of open states, or parent
+ * links.
  *
- * Where the order has the way in hand it is asked. Where a tree of open states is kept, it
- * says so itself (tree/keep.c). Else, for orders that number what is open, it is kept for
- * every state by which event of which other one it was first reached (parents.h), unless nobody
- * wants to know.
+ * A tree of open states, if there is one, installs itself as the source (tree/keep.c).
+ * Otherwise a depth-first order supplies its stack. Breadth-first search keeps a parent link
+ * for each state (parents.h), unless counterexamples are switched off.
  */
 #ifndef CAIRN_SEARCH_ERROR_WAY_H
 #define CAIRN_SEARCH_ERROR_WAY_H
@@ -20,14 +20,14 @@ enum way_of { WAY_NONE, WAY_STACK, WAY_TREE, WAY_PARENTS };
 
 struct way {
   enum way_of of;
-  bool lasts; /* can be asked when the search is over; else at once, or never */
-  /* The events from an initial state to the one with this number (STORE_NONE: no state), the
-   * first one naming the initial state: returns how many, and writes them unless `event` is
-   * NULL. WAY_BROKEN: they do not lead there, which is a fault of ours. */
+  bool lasts; /* still valid after the search; otherwise a trail must be made at once */
+  /* Returns the number of events that lead to the state with this number (STORE_NONE for the
+   * root), and writes them unless `event` is NULL. The first one names the initial state.
+   * Returns PATH_BROKEN, an internal error, if they cannot be reconstructed. */
   uint64_t (*path)(struct search *, uint64_t number, struct ts_event *event);
-  uint64_t pred;   /* of parents: of the last row answered, and */
-  uint32_t nth;    /* which of its successors that was */
-  uint32_t *fresh; /* rows that are new, the same */
+  uint64_t pred;   /* for parent links: the parent of the last answered row, */
+  uint32_t nth;    /* that row's index among its successors, */
+  uint32_t *fresh; /* and scratch for the indices of new rows */
 };
 
 #endif

@@ -1,4 +1,4 @@
-/* ways.c - choosing who knows the way, and keeping parents. */
+/* ways.c - chooses the source of counterexample paths (way.h), and records parent links. */
 #include "search/core.h"
 
 #include <string.h>
@@ -6,12 +6,12 @@
 enum { FRESH_BYTES = SEARCH_MOST_ROWS * sizeof(uint32_t) };
 
 static uint64_t stack_path(struct search *s, uint64_t number, struct ts_event *event) {
-  (void)number; /* what it has in hand */
+  (void)number; /* the stack leads only to the current state */
   return s->worker->order->path(s->worker->frontier, event);
 }
 
-/* Follows the parents back to an initial state, then goes forwards from there. The store is
- * not asked: it need not be able to give states back. */
+/* Follows the parent links back to an initial state, then fires the events forwards. The store
+ * is not used, so it need not be able to return states. */
 uint64_t way_of_parents(struct search *s, uint64_t number, struct ts_event *event) {
   struct parents_cursor cursor = {0};
   uint64_t n = 0;
@@ -34,7 +34,7 @@ uint64_t way_of_parents(struct search *s, uint64_t number, struct ts_event *even
   return n;
 }
 
-/* Where events are chosen, it is told apart among which of them a row is the nth. */
+/* With partial order reduction, the link also records which reduced set the index refers to. */
 static bool keep_parent(struct search *s, const struct rows *rows, uint32_t i) {
   const struct ts_edge *edge = &rows->batch.edge[i];
   uint32_t nth = edge->source;
@@ -45,8 +45,8 @@ static bool keep_parent(struct search *s, const struct rows *rows, uint32_t i) {
       s->worker->reducer.chooses ? (CHOOSE_NOTES + 1) * nth + (edge->note & CHOOSE_NOTE) : nth);
 }
 
-/* The watch of the parents. All rows are answered in the order in which they were fired, so
- * which successor of its state a row is can be counted here. */
+/* The watch that records parent links. Rows are answered in firing order, so each one's index
+ * among its parent's successors can be counted here. */
 static uint32_t keep_parents(void *context, struct rows *rows, uint32_t from, uint32_t to,
                              bool put) {
   struct search *s = context;
@@ -55,7 +55,7 @@ static uint32_t keep_parents(void *context, struct rows *rows, uint32_t from, ui
   uint32_t *fresh = way->fresh, n = 0, nth = way->nth;
   assert(to - from <= SEARCH_MOST_ROWS && put);
   for (uint32_t i = from; i < to && put; i++) {
-    uint32_t same = rows->pred[i] == pred; /* without branches: none could be predicted */
+    uint32_t same = rows->pred[i] == pred; /* branches would be unpredictable */
     nth = (nth + 1) & (0 - same);
     pred = rows->pred[i];
     rows->batch.edge[i].source = nth;
@@ -64,7 +64,7 @@ static uint32_t keep_parents(void *context, struct rows *rows, uint32_t from, ui
   }
   for (uint32_t k = 0; k < n; k++)
     if (!keep_parent(s, rows, fresh[k])) {
-      uint32_t end = fresh[k]; /* from there on again */
+      uint32_t end = fresh[k]; /* the caller may retry from this row */
       if (end > from) {
         way->pred = rows->pred[end - 1];
         way->nth = rows->batch.edge[end - 1].source;
