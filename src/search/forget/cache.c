@@ -1,18 +1,18 @@
-/* cache.c - state caching: what left the tree of open states may go when room is needed.
+/* cache.c - state caching: states that have left the tree of open states are evicted when space
+ * is needed.
  *
- * Evangelista and Kristensen, "Search-order independent state caching", figure 3. Lemma 1
- * there: the search ends after visiting all states, if those of the tree are kept. For
- * follow any cycle from the first of its states to become open: unless one of them is
- * found stored, each generates the next, so all of them are in the tree when the
- * last event of the cycle is fired, and its target is stored. So no path that the
- * search follows is longer than the longest without a repetition.
+ * Evangelista and Kristensen, "Search-order independent state caching", figure 3. By their
+ * Lemma 1, the search visits all states and terminates if those of the tree are kept. Follow
+ * any cycle from the first of its states to be opened. Unless one of them is found in the
+ * store, each generates the next, so all are in the tree when the cycle's last event is fired,
+ * and its target is stored. So no path of the search repeats a state.
  *
- * A state that was forgotten is taken for new when it is revisited, and all events are
- * fired again; nothing is left out by that. In breadth-first order the first time that a
- * state is reached is still by a shortest path.
+ * An evicted state looks new when it is revisited, and all its events are fired again, so
+ * nothing is missed. In breadth-first order, the first visit to a state is still by a shortest
+ * path.
  *
- * The counter that some strategies want grows while a state is a candidate. So the
- * rank with which it became one may be too low; this is found out when its turn comes.
+ * The counter of some strategies keeps growing while a state is a candidate, so its rank may be
+ * out of date. The rank is recomputed when the state is about to be evicted.
  */
 #include "search/forget/cache.h"
 
@@ -22,7 +22,8 @@ struct forget {
   struct cache cache;
 };
 
-/* Numbers are small where there is memory for few states: each takes LEAST_STATE at least. */
+/* The bytes that a ref needs. Dense refs are bounded by the budget, since each state takes at
+ * least MIN_STATE_BYTES. */
 static uint32_t ref_bytes(const struct forget_config *config) {
   enum { LEAST_STATE = 8 };
   if (!(config->store_kind->has & (STORE_IDS | STORE_IN_TREE)))
@@ -48,8 +49,8 @@ static uint32_t count_of(const struct cache *c, uint64_t ref) {
                                         : (uint32_t)config->store_kind->bits(config->work, ref);
 }
 
-/* What a state would have to generate again: itself, and what its children told it. A share
- * that is not large is told to its parent. */
+/* A node's share: the states that revisiting it would generate again, itself included if it is
+ * stored. A share below the strategy's bound is added to the parent's. */
 static uint32_t share_of(const struct cache *c, const struct tdtree_node *at, bool kept) {
   uint32_t share = at->load + (uint32_t)kept;
   if (share < c->config.strategy->share && at->pred != TDTREE_NONE)
@@ -57,8 +58,8 @@ static uint32_t share_of(const struct cache *c, const struct tdtree_node *at, bo
   return share;
 }
 
-/* Where states are rebuilt, one that leaves the tree needs room: that of a candidate if there
- * is no other. If that does not help either, it is forgotten at once. */
+/* With a rebuilding store, a state that leaves the tree needs space for its vector. If there is
+ * none even after one eviction, the state itself is evicted at once. */
 static bool add_whole(struct cache *c, uint32_t node, uint32_t rank) {
   struct tdtree *tree = c->config.tree;
   uint64_t ref = rebuilt_keep(tree, node);

@@ -1,5 +1,5 @@
-/* cache.h - states that left the tree, and forgetting them one by one. Private to this
- * folder. */
+/* cache.h - the eviction of states that have left the tree, shared by state caching, the
+ * sweep-line and the pseudo-root fallback. Private to this folder. */
 #ifndef CAIRN_SEARCH_FORGET_CACHE_H
 #define CAIRN_SEARCH_FORGET_CACHE_H
 
@@ -13,16 +13,18 @@ struct cache {
   uint8_t *row;
 };
 
-/* False if the budget is exhausted; it can be closed then, too. */
+/* False if the budget is exhausted; cache_end() works even then. */
 bool cache_begin(struct cache *, const struct forget_config *);
 void cache_end(struct cache *);
 
-/* For the hook: the state of a node, if it is kept, may go from now on. */
+/* For tdtree_hooks.leaves: makes a node's state a candidate for eviction, unless it is
+ * persistent or already deleted. False if memory ran out. */
 bool cache_take_over(struct cache *, uint32_t node);
-/* The same: an event led to a stored state; of strategies that count. */
+/* For tdtree_hooks.matched, if the strategy counts: an event led to this stored state. */
 void cache_count(struct cache *, uint64_t ref);
+/* Evicts up to n candidates, lowest rank first, and returns how many. */
 uint64_t cache_drop(struct cache *, uint64_t n);
-/* Forgets this state. */
+/* Removes a state from the store. False if it stays because memory ran out. */
 bool cache_forget(struct cache *, uint64_t ref);
 
 #endif

@@ -1,8 +1,8 @@
-/* candidates.c - states that may be forgotten, by rank: the lowest goes first.
+/* candidates.c - the candidates for eviction, as one double-ended queue per rank.
  *
- * For each rank a queue of blocks of refs that can be reached by position, so that one
- * may be taken from either end or from the middle (where the last takes its place). A
- * bitmap shows which ranks have any.
+ * Each queue is a ring of blocks of refs with random access. A ref can be taken from either
+ * end, or from the middle, where the last one replaces it. A bitmap shows which ranks are not
+ * empty.
  */
 #include "search/forget/candidates.h"
 
@@ -14,15 +14,15 @@
 #define RANK_WORDS (CANDIDATES_RANKS / 64)
 
 struct queue {
-  uint8_t **block; /* a ring of `room` places; those in use begin at `first` */
+  uint8_t **block; /* a ring of `capacity` pointers, in use from `first` on */
   uint64_t first, room;
-  uint64_t from, n; /* position of the first ref in the first block, and refs */
+  uint64_t from, n; /* position of the first ref in the first block; number of refs */
 };
 
 struct candidates {
   struct budget *budget;
   uint32_t bytes; /* of a ref */
-  uint8_t *spare; /* a block that is free */
+  uint8_t *spare; /* a free block, or NULL */
   uint64_t random, n;
   uint64_t any[RANK_WORDS];
   struct queue queue[CANDIDATES_RANKS];
@@ -63,7 +63,7 @@ void candidates_close(struct candidates *c) {
   budget_free(c->budget, BUDGET_STORE, c, sizeof *c);
 }
 
-/* The last block has no room: one more after it. */
+/* Appends a block to a queue whose last one is full. */
 static bool extend(struct candidates *c, struct queue *q) {
   uint64_t blocks = (q->from + q->n) / BLOCK;
   if (blocks == q->room) {
@@ -140,7 +140,7 @@ bool candidates_take(struct candidates *c, enum candidates_pick pick, uint32_t *
   else
     take_last(c, q);
   if (q->n == 0) {
-    if (q->from % BLOCK != 0) /* a block that is begun and has none left */
+    if (q->from % BLOCK != 0) /* its partly used block is empty now */
       free_block(c, q->block[q->first]);
     q->from = 0;
     c->any[word] &= ~(UINT64_C(1) << (*rank % 64));
@@ -163,7 +163,7 @@ static bool take_rank(struct candidates *c, uint32_t rank, struct sink *sink) {
   return sink_is_fine(sink);
 }
 
-/* In the order of each rank; blocks need not begin where they did. */
+/* Saves each rank's refs in order. Block boundaries need not be the same after loading. */
 bool candidates_pass(struct candidates *c, struct sink *sink) {
   sink_section(sink, "candidates");
   sink_same(sink, c->bytes, "has names of another size");

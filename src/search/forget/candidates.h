@@ -1,7 +1,8 @@
-/* candidates.h - states that may be forgotten, by rank: the lowest goes first.
+/* candidates.h - the candidates for eviction, by rank; the lowest rank is evicted first.
  *
- * Within a rank the oldest, the youngest or any may go first. An entry costs the bytes of a
- * ref and is added in constant time, for most searches add all their states and drop none.
+ * Within a rank, the oldest, the youngest or a random one can be taken. An entry costs only the
+ * bytes of a ref and is added in constant time, because most searches add all their states and
+ * evict none.
  */
 #ifndef CAIRN_SEARCH_FORGET_CANDIDATES_H
 #define CAIRN_SEARCH_FORGET_CANDIDATES_H
@@ -15,18 +16,18 @@ enum candidates_pick { CANDIDATES_OLDEST, CANDIDATES_YOUNGEST, CANDIDATES_RANDOM
 
 struct candidates;
 
-/* Refs need that many bytes, at most eight. NULL if the budget is exhausted. */
+/* `ref_bytes`, at most 8, is the size of a stored ref. NULL if the budget is exhausted. */
 struct candidates *candidates_open(struct budget *, uint32_t ref_bytes, uint64_t seed);
 void candidates_close(struct candidates *);
 
 /* False if the budget is exhausted. */
 bool candidates_add(struct candidates *, uint32_t rank, uint64_t ref);
-/* Takes one of the lowest rank; false: there is none. */
+/* Removes a candidate of the lowest rank. False if there is none. */
 bool candidates_take(struct candidates *, enum candidates_pick, uint32_t *rank, uint64_t *ref);
 uint64_t candidates_count(const struct candidates *);
 
-/* Saves them, or loads them into what was just opened. False if memory ran out or the sink
- * refused. */
+/* Saves the candidates, or loads them into a set that was just opened. False if memory ran out
+ * or the file was refused. */
 bool candidates_pass(struct candidates *, struct sink *);
 
 #endif

@@ -1,7 +1,7 @@
-/* counters.c - hashed counters: their memory. */
+/* counters.c - allocates, saves and loads the hashed counters. */
 #include "search/forget/counters.h"
 
-enum { PART = 16 }; /* of the budget, at most */
+enum { PART = 16 }; /* the default size takes at most 1/BUDGET_SHARE of the budget */
 
 bool counters_open(struct counters *c, uint32_t bits, struct budget *budget) {
   uint64_t most = budget_limit(budget) / PART;

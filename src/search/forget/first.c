@@ -1,9 +1,9 @@
-/* first.c - the first of two searches.
+/* first.c - the first search of --forget in-degree.
  *
- * It asks nothing of the second one's memory but the counters: its states are hash-compacted.
- * So a few may be missed, and with them the events that they fire; what comes of that is said
- * in in_degree.c. It goes in the same order with the same reduction, so that the same events
- * are fired, and ends where the second one will: with the first error, if that is enough.
+ * It uses hash compaction, and leaves nothing in memory but the counters. It may therefore miss
+ * a few states and their events; in_degree.c explains why that is safe. It has the order and
+ * the reduction of the second search, so that both fire the same events, and like that one it
+ * stops at the first error unless the user asks for more.
  */
 #include "search/forget/first.h"
 
@@ -12,7 +12,7 @@
 
 #define FIRST_STORE "compact"
 
-/* What is left of a limit in seconds, if there is one. */
+/* The second search gets at least this much time, because 0 would mean no limit. */
 static const double LEAST_SECONDS = 0.001;
 
 bool first_is_needed(const struct search_options *options) {
@@ -20,7 +20,7 @@ bool first_is_needed(const struct search_options *options) {
   return kind != NULL && (kind->traits & FORGET_COUNTS) && options->checkpoint.resume == NULL;
 }
 
-/* The watch: events, when they have come to their targets. */
+/* The watch: counts each event when it arrives at its target. */
 static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32_t to,
                          bool put) {
   const struct counters *counters = context;
@@ -40,7 +40,8 @@ struct search_options first_options(const struct search_options *options) {
   first.visit = NULL;
   first.parents = false;
   first.growth = NULL;
-  /* One that is cut short leaves no file to go on from. */
+  /* With checkpoints it gets all the time, since an unfinished first search cannot be
+   * resumed. */
   if (options->checkpoint.write == NULL)
     first.limit.seconds /= 2;
   return first;
@@ -62,12 +63,13 @@ bool first_begin(struct first *first, const struct search_options *options,
   first->options.watch = &first->watch;
   if (counters_open(&first->counters, options->forget.parameter, budget))
     return true;
-  first->second.forget.counters = NULL; /* it will find no memory either, and says so */
+  first->second.forget.counters = NULL; /* the second search then reports the lack of memory */
   return false;
 }
 
-/* It was cut short where the clock or the user said so, and is not in the file of a search that
- * goes on: what goes on from such counters would not be the search that nobody disturbed. */
+/* True if the time limit or the user ended the first search. The second then writes no
+ * checkpoints, because a run resumed with such counters would differ from an uninterrupted
+ * one. */
 static bool is_cut(const struct search_result *result) {
   return result->limit == SEARCH_TIME || result->limit == SEARCH_INTERRUPTED;
 }

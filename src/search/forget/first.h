@@ -1,4 +1,5 @@
-/* first.h - the first of two searches: it counts what the second one forgets by. */
+/* first.h - the first search of --forget in-degree, which counts incoming events for the
+ * second. */
 #ifndef CAIRN_SEARCH_FORGET_FIRST_H
 #define CAIRN_SEARCH_FORGET_FIRST_H
 
@@ -7,26 +8,26 @@
 #include "search/watch.h"
 
 struct first {
-  struct search_options options; /* of the first search, */
-  struct search_options second;  /* and of the second */
+  struct search_options options; /* of the first search */
+  struct search_options second;  /* of the second search */
   struct counters counters;
   struct watch watch;
 };
 
-/* Whether a search with these options needs another one before it. */
+/* True if a search with these options needs a first search. */
 bool first_is_needed(const struct search_options *);
 
-/* Makes options for both. They point into it: it must stay where it is. False if the budget is
- * exhausted. */
+/* Prepares the options of both searches. They point into the struct, so it must not move. False
+ * if the budget is exhausted. */
 bool first_begin(struct first *, const struct search_options *, struct budget *);
-/* The first search came to its end: the second one is told. */
+/* Records the first search's result, and deducts its time from the second one's limit. */
 void first_done(struct first *, const struct search_result *);
 void first_end(struct first *);
 
-/* The options of a search that comes before one with these: it keeps hashes, and nothing else,
- * and has half of the time; all of it where checkpoints are written. */
+/* The options of a first search for these: hash compaction, no parent links, and half of the
+ * time limit, or all of it if checkpoints are written. */
 struct search_options first_options(const struct search_options *);
-/* Whether such a search saw everything: neither a limit nor an error ended it. */
+/* True if neither a limit nor an error ended such a search. */
 bool first_is_whole(const struct search_options *, const struct search_result *);
 
 #endif

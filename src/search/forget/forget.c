@@ -1,4 +1,4 @@
-/* forget.c - the list of ways to forget, and what each must have. */
+/* forget.c - the list of forgetting methods, and the functions that each trait requires. */
 #include "search/forget/forget.h"
 
 #include "base/seam.h"

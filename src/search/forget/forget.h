@@ -1,17 +1,18 @@
-/* forget.h - which closed states may leave memory?
+/* forget.h - the interface of forgetting methods: which closed states may leave memory?
  *
- * Of two sorts. One lets states go that may be reached again: they are stored and expanded
- * again then, and count as visited once more. So that the search ends, it keeps a tree
- * (search/tree/tdtree.h). The loop says what becomes of states; a way of forgetting names
- * states to go when room is needed, or lets all go that are after it.
+ * There are two sorts. The first deletes states that may be reached again; they are then
+ * stored, expanded and counted as visited again. To terminate, it needs the tree of open states
+ * (search/tree/tdtree.h). It follows the search through the tree's hooks, and either evicts
+ * states when space is needed (state caching) or deletes all that the search has passed (the
+ * sweep-line).
  *
- * The other one (FORGET_ONCE) lets states go to which nothing leads any more, as soon as that
- * is known: it hears of every event, and no tree is needed. Only where memory is short does it
- * go on as the first sort (FORGET_DROPS).
+ * The second sort (FORGET_ONCE) deletes a state as soon as no further event can lead to it. It
+ * observes every event and needs no tree. With FORGET_EVICTS, it falls back to eviction when
+ * memory runs low.
  *
- * Every state is visited, and the search ends: the arguments are in the implementations and in
- * docs/methods/caching.md, docs/methods/sweep-line.md and docs/methods/pseudo-root.md. The
- * store must be exact, able to remove states and to give them back.
+ * Every state is visited and the search terminates. The proofs are in the implementations and
+ * in docs/methods/caching.md, docs/methods/sweep-line.md and docs/methods/pseudo-root.md. The
+ * store must be exact, and able to remove and to return states.
  */
 #ifndef CAIRN_SEARCH_FORGET_FORGET_H
 #define CAIRN_SEARCH_FORGET_FORGET_H
@@ -29,20 +30,20 @@ struct forget_config {
   const struct ts_shape *shape;
   const struct store_kind *store_kind;
   struct store_work *work;
-  struct tdtree *tree; /* its hooks are taken; with FORGET_ONCE NULL where none is kept */
-  bool reduces;        /* events may be left out */
+  struct tdtree *tree; /* the method sets its hooks; may be NULL with FORGET_ONCE */
+  bool reduces;        /* a reduction may skip events */
   const struct hash *hash;
   struct budget *budget;
-  const struct strategy *strategy; /* which states go first */
-  const struct measure *progress;  /* of the sweep-line */
-  struct counters *counters;       /* of FORGET_COUNTS: what a first search counted */
-  uint32_t parameter;              /* of FORGET_ONCE; 0: the kind chooses */
+  const struct strategy *strategy; /* the replacement strategy */
+  const struct measure *progress;  /* for the sweep-line */
+  struct counters *counters;       /* for FORGET_COUNTS: from the first search */
+  uint32_t parameter;              /* for FORGET_ONCE; 0 for the default */
   uint64_t seed;
-  const struct frontier_kind *order; /* and the order, once it is open; of FORGET_ONCE */
+  /* for FORGET_ONCE; *frontier is set once the order is open */
+  const struct frontier_kind *order;
   struct frontier *const *frontier;
-  struct search_figures *figures; /* kept by the loop; what is forgotten is taken from
-                                   * stored */
-  int32_t (*tick)(void *context); /* for batches that it fires into */
+  struct search_figures *figures; /* the worker's; deleting a state decrements `stored` */
+  int32_t (*tick)(void *context); /* for the method's own batches */
   void *context;
 };
 
@@ -52,72 +53,70 @@ struct frontier;
 enum forget_resumed { FORGET_DONE, FORGET_MORE, FORGET_SPENT };
 
 enum forget_traits {
-  FORGET_CLASSES = 1,  /* states wait while others are explored, by their progress */
-  FORGET_ADOPTS = 2,   /* the tree may be made in mid-search */
-  FORGET_DROPS = 4,    /* states go when room is needed */
-  FORGET_ONCE = 8,     /* states go to which nothing leads any more */
-  FORGET_COUNTS = 16,  /* a first search counts the events that lead to states (first.h) */
-  FORGET_BACKWARD = 32 /* the transition system goes backward to count them */
+  FORGET_CLASSES = 1,  /* explores one class of equal progress at a time */
+  FORGET_ADOPTS = 2,   /* the tree may be built in mid-search */
+  FORGET_DROPS = 4,    /* evicts states when space is needed */
+  FORGET_ONCE = 8,     /* deletes states after their last incoming event */
+  FORGET_COUNTS = 16,  /* a first search counts the incoming events (first.h) */
+  FORGET_BACKWARD = 32 /* the model counts them by computing predecessors */
 };
 
-/* A way to forget is one file without a header that exports one constant forget_kind, and a
- * line in kinds.def. Functions without a word about traits every kind must have (forget.c). */
+/* A forgetting method is one file without a header that exports a constant forget_kind, plus a
+ * line in kinds.def. A function whose comment names no trait is required (forget.c). */
 struct forget_kind {
   const char *name, *summary;
   unsigned traits;
-  /* Of FORGET_ONCE: what may follow the name and a colon, a number from `least` to `most`, and
-   * what it means; NULL: nothing does. */
+  /* With FORGET_ONCE: the name and description of an optional number after "name:", which
+   * ranges from `least` to `most`. NULL if there is none. */
   const char *argument, *argument_means;
   uint32_t least, most;
-  /* Wanted of the store for each state. */
+  /* The bits per state that the store must keep for the method. */
   uint32_t (*bits)(const struct ts_shape *, const struct search_options *);
 
   /* NULL if the budget is exhausted. */
   struct forget *(*open)(const struct forget_config *);
   void (*close)(struct forget *);
 
-  /* A new node was made, by an event of `pred` (TDTREE_NONE: initial). *later: its turn
-   * does not come now, resume() will name it. False if memory ran out. With
-   * FORGET_CLASSES; else all come now. */
+  /* With FORGET_CLASSES: a node was made as a child of `pred` (TDTREE_NONE for an initial
+   * state). Sets *later if its expansion is postponed until resume() hands it out. False if
+   * memory ran out. */
   bool (*added)(struct forget *, uint32_t node, uint32_t pred, const uint8_t *row,
                 uint32_t length, bool *later);
-  /* A state was closed, and left what would have been the tree, before there was one. False
-   * if memory ran out. With FORGET_ADOPTS; else there is a tree from the first state on. */
+  /* With FORGET_ADOPTS: takes as a candidate a closed state that is not part of a tree built in
+   * mid-search. False if memory ran out. */
   bool (*adopt)(struct forget *, uint64_t ref, uint64_t depth, uint32_t entry, uint32_t share);
-  /* Forgets up to n states; returns how many. With FORGET_DROPS. */
+  /* With FORGET_EVICTS: evicts up to n states and returns how many. */
   uint64_t (*drop)(struct forget *, uint64_t n);
-  /* Nothing is open: hands nodes whose turn comes now to `add` (FORGET_MORE), or there are
-   * none left. With FORGET_CLASSES. */
+  /* With FORGET_CLASSES, when no state is open: passes the nodes of the next class to `add` and
+   * returns FORGET_MORE, or FORGET_DONE if none are left. */
   enum forget_resumed (*resume)(struct forget *, bool (*add)(void *context, uint32_t node),
                                 void *context);
-  /* Saves what it knows, or loads it into one that was just opened; as in frontier.h. */
+  /* Saves the method's data, or loads it into one that was just opened; as in frontier.h. */
   bool (*pass)(struct forget *, struct sink *);
-  /* Rows [from, to) were answered: their events have come to their targets, and do not come
-   * again. (A row that was only looked up and not there comes again, and is not meant.) With
-   * FORGET_ONCE. */
+  /* With FORGET_ONCE: the events of rows [from, to) have arrived at their targets. Each event
+   * is reported once, so a row that was looked up and not found is left for its insertion. */
   void (*answered)(struct forget *, const struct rows *, uint32_t from, uint32_t to);
-  /* The same, earlier, of those of [from, to) that are of stored states, while the others are
-   * about to be stored, so that states go before others take room. Their ref becomes
-   * STORE_NONE: answered() passes them over. With FORGET_ONCE. */
+  /* With FORGET_ONCE: reports the stored rows of [from, to) early, before the others are
+   * inserted, so that deletions make space for them. It sets the ref of each row that it
+   * handles to STORE_NONE, and answered() skips those. */
   void (*met)(struct forget *, struct rows *, uint32_t from, uint32_t to);
-  /* A tree is kept from now on, of the states that are open. False if the budget is
-   * exhausted. With FORGET_BACKWARD. */
+  /* With FORGET_BACKWARD: a tree was built from the open states, and is kept from now on. False
+   * if the budget is exhausted. */
   bool (*planted)(struct forget *, struct tdtree *);
-  /* Events of an open state were fired: its node. Where a tree is kept, with
-   * FORGET_BACKWARD. */
+  /* With FORGET_BACKWARD and a tree: some events of this open node have been fired. */
   void (*begun)(struct forget *, uint32_t node);
-  /* The state that the store calls `ref` need not be kept for being open: its events were
-   * fired. `row`: the state, or NULL. With FORGET_ONCE. */
+  /* With FORGET_ONCE: all events of the state `ref` have been fired, so it no longer has to be
+   * kept as open. `row` is the state, or NULL. */
   void (*closed)(struct forget *, uint64_t ref, const uint8_t *row, uint32_t length);
-  /* These hashes will be answered soon. With FORGET_COUNTS. */
+  /* With FORGET_COUNTS: rows with these hashes will be answered soon. */
   void (*prefetch)(const struct forget *, const uint64_t *hash, uint32_t n);
-  /* Its own figures. With FORGET_CLASSES, FORGET_COUNTS or FORGET_BACKWARD. */
+  /* With FORGET_CLASSES, FORGET_COUNTS or FORGET_BACKWARD: updates the method's statistics. */
   void (*report)(const struct forget *, struct search_figures *);
 };
 
-/* Every kind, ended by NULL. */
+/* All methods, NULL-terminated. */
 extern const struct forget_kind *const forget_kinds[];
-/* The function that a kind has although its traits do not say so, or lacks; or NULL. */
+/* The name of a function whose presence or absence contradicts the kind's traits, or NULL. */
 const char *forget_broken(const struct forget_kind *);
 const struct forget_kind *forget_by_name(const char *name); /* up to ":" or ","; or NULL */
 

@@ -1,18 +1,18 @@
-/* gain.c - what expanding an open state does for memory.
+/* gain.c - scores open states by the memory that expanding them frees.
  *
- * It completes the counter of each closed state that waits for its event alone, and that state
- * goes. It goes itself if its own counter is 0. And each successor that is not stored takes
- * room. By completed counters alone the search runs ahead and opens more than it lets go
- * (docs/methods/pseudo-root.md), so the gain is GOES for each state that goes, less COMES for
- * each that comes.
+ * Expanding a state deletes each closed successor that waits only for this event, and the state
+ * itself if its own counter is 0. It also stores each new successor. A search guided by
+ * deletions alone runs ahead and opens more states than it frees (docs/methods/pseudo-root.md),
+ * so the gain is PER_DELETED for each deleted state, less PER_NEW for each new one.
  *
- * The gain is found from its successors when a state is new. Later it only rises: when its
- * counter comes to 0, when another state stores one of its successors, and when a closed one
- * has one event left. The last two are told by going backward. So each state costs two more
- * lists of successors and at most two of predecessors, however many are open.
+ * A new state's gain is computed from its successors. After that it only rises: when its
+ * counter reaches 0, when another state stores one of its successors, and when a closed
+ * successor has one incoming event left. The last two are found through predecessors. So each
+ * state costs two more successor lists and at most two predecessor lists, however many states
+ * are open.
  *
- * Only the order depends on it, so it need not be exact: it knows of no reduction, takes one
- * batch of a long list, and begins at 0 for an initial state.
+ * Only the order depends on the gain, so it need not be exact: it ignores reductions, reads
+ * only one batch of a long list, and starts at 0 for an initial state.
  */
 #include "search/forget/gain.h"
 
@@ -22,7 +22,7 @@
 #include "base/bits.h"
 
 enum { GOES = 2, COMES = 1 };
-enum { AROUND = 128 }; /* rows */
+enum { AROUND = 128 };
 
 static bool open_rows(struct rows *rows, const struct forget_config *config, uint32_t n) {
   if (!rows_open(rows, config->shape, config->budget, n))
@@ -58,7 +58,7 @@ static bool waits_for_one(const struct gain *g, uint64_t bits) {
   return (bits & SHORTAGE_CLOSED) && counter_of(g, bits) == 1;
 }
 
-/* Whether an open state was found by the one that was closed. */
+/* True if an open state was discovered by the state that was just closed. */
 static bool is_new(const struct gain *g, uint64_t bits) {
   return tdtree_at(g->once->config.tree, node_of(g, bits))->pred == g->node;
 }
@@ -68,7 +68,8 @@ static void add(const struct gain *g, uint64_t bits, int32_t more) {
   config->order->counted(*config->frontier, node_of(g, bits), more);
 }
 
-/* Looks up the states among the rows, of which the model has said `left`. */
+/* Hashes and looks up the rows, dropping model errors. `left` is the result of the model's call
+ * that produced them; if that was aborted, all rows are dropped. */
 static void find(const struct gain *g, struct rows *rows, int32_t left) {
   const struct forget_config *config = &g->once->config;
   uint32_t n = 0;
@@ -82,7 +83,8 @@ static void find(const struct gain *g, struct rows *rows, int32_t left) {
   config->store_kind->find(config->work, rows, 0, n);
 }
 
-/* The open states before this one gain more; but for new ones, which see that themselves. */
+/* Raises the gains of a state's open predecessors, except new ones, whose own computation
+ * already includes it. */
 static void credit(struct gain *g, const uint8_t *row, uint32_t length, int32_t more) {
   const struct ts *ts = g->once->config.ts;
   struct rows *rows = &g->around;
@@ -100,7 +102,7 @@ static void credit(struct gain *g, const uint8_t *row, uint32_t length, int32_t 
   }
 }
 
-/* What a state gains by its successors. */
+/* The part of a state's gain that comes from its successors. */
 static int32_t look_ahead(struct gain *g, const uint8_t *row, uint32_t length) {
   const struct ts *ts = g->once->config.ts;
   struct rows *rows = &g->around;
@@ -116,7 +118,7 @@ static int32_t look_ahead(struct gain *g, const uint8_t *row, uint32_t length) {
   return gain;
 }
 
-/* A stored state is new, or was closed, or its counter has fallen. */
+/* Updates the gains after a stored state was discovered or closed, or its counter fell. */
 static void changed(struct gain *g, uint64_t ref, const uint8_t *row, uint32_t length) {
   const uint64_t bits = once_bits(g->once, ref), counter = counter_of(g, bits);
   if (waits_for_one(g, bits))
@@ -139,8 +141,8 @@ static bool is_repeated(const struct rows *rows, uint32_t i) {
   return false;
 }
 
-/* The successors are made again: when their events came, the store was in the midst of putting
- * them, and could not be asked about others. */
+/* The successors are computed again, because other states could not be looked up while the
+ * store was inserting them. */
 void gain_closed(struct gain *g, uint64_t ref) {
   const struct forget_config *config = &g->once->config;
   const struct ts *ts = config->ts;

@@ -1,6 +1,5 @@
-/* gain.h - what expanding an open state does for memory, as the order best:pseudo-root is told.
- * Private to this folder. See gain.c.
- */
+/* gain.h - scores open states for the order best:pseudo-root, by the memory that expanding them
+ * frees. Private to this folder. See gain.c. */
 #ifndef CAIRN_SEARCH_FORGET_GAIN_H
 #define CAIRN_SEARCH_FORGET_GAIN_H
 
@@ -8,19 +7,19 @@
 
 struct gain {
   const struct once *once;
-  uint64_t full;      /* the largest counter, as a mask; above it a state's bits are its node */
-  uint32_t node;      /* of the state that was closed, */
-  struct rows after;  /* its successors, */
-  struct rows around; /* and the states before or after one of these */
+  uint64_t full;      /* mask of a state's counter; the bits above it hold its node */
+  uint32_t node;      /* of the state that was just closed */
+  struct rows after;  /* its successors */
+  struct rows around; /* the predecessors or successors of one of those */
 };
 
-/* `once` has begun and stays where it is. False if the budget is exhausted. It can be ended
- * then, too, and if it is all zeros. */
+/* `once` must be initialised and must not move. False if the budget is exhausted. gain_end()
+ * works even then, and on a zeroed struct. */
 bool gain_begin(struct gain *, const struct once *once, uint64_t full);
 void gain_end(struct gain *);
 
-/* This state, still stored, is closed, and all its events have come: marks it so, and tells the
- * order what has changed for open states. */
+/* Marks a stored state as closed, after all its events have arrived, and updates the gains of
+ * the open states that this affects. */
 void gain_closed(struct gain *, uint64_t ref);
 
 #endif

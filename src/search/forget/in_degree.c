@@ -1,23 +1,21 @@
-/* in_degree.c - states go when as many events have led to them as there are.
+/* in_degree.c - deletes a state after its last incoming event, as counted by a first search.
  *
  * Miller and Katz, "Saving space by fully exploiting invisible transitions" (CAV 1996), as
- * section 5.3 of Parashkevov and Yantchev tells it ("Space efficient reachability analysis
- * through use of pseudo-root states", 1997). A first search (first.c) counts, for each state,
- * the events that lead to it, in hashed counters (counters.h), which states share. In the
- * second one each event takes one off. When a closed state's counter is used up no event leads
- * to it any more, nor to any other state of that counter, and it goes.
+ * described in section 5.3 of Parashkevov and Yantchev, "Space efficient reachability analysis
+ * through use of pseudo-root states" (1997). A first search (first.c) counts the events into
+ * each state in shared, hashed counters (counters.h). In the second search, each event
+ * decrements its target's counter. At zero, no further event leads to any state of that
+ * counter, so a closed state is deleted.
  *
- * Where both searches fire the same events, every state is visited once: it goes after the last
- * event that leads to it. States that share a counter stay until it is used up, or, if it was
- * by an event that led to another one of them, to the end.
+ * If both searches fire the same events, every state is visited once. A state that shares a
+ * counter stays until that reaches zero, or to the end if the last event went to another state.
  *
- * Nothing is lost where they do not, be it that the store of the first search took a new state
- * for an old one, that it hit a limit, or that a reduction chose other events:
- *   - Counted too much: the counter is never used up, and its states stay.
- *   - Counted too little: a state may go before an event leads to it once more. This event
- *     finds the counter used up. The state is new then and is expanded again, and the counter
- *     is full from now on, so the state stays. So each state goes at most once, and is visited
- *     at most twice: all states are visited, and the search ends.
+ * The searches may differ, because the first one omitted a state, hit a limit, or made other
+ * reduction choices. No state is lost then:
+ *   - If a count is too high, the counter never reaches zero, and its states stay.
+ *   - If it is too low, a state may be deleted before its last event. That event finds the
+ *     counter at zero and saturates it. The state is expanded again and then stays. So each
+ *     state is deleted at most once and visited at most twice, and the search terminates.
  */
 #include "search/forget/counters.h"
 #include "search/forget/once.h"
@@ -26,9 +24,9 @@
 
 struct forget {
   struct once once;
-  struct counters *counters; /* of the first search, or, where a search is resumed, */
+  struct counters *counters; /* the first search's, or `own` in a resumed search */
   struct counters own;
-  uint64_t uncounted; /* events that came to a counter that was used up */
+  uint64_t uncounted; /* events that found their counter at zero */
 };
 
 enum { CLOSED = 1, BITS = 1 };
@@ -57,7 +55,7 @@ static struct forget *open_it(const struct forget_config *config) {
 static void come(struct forget *f, const struct rows *rows, uint32_t i) {
   uint64_t hash = rows->hash[i];
   bool counted = counters_use(f->counters, hash);
-  f->uncounted += !counted; /* also to a stored state: from now on no other one is noticed */
+  f->uncounted += !counted; /* even if stored: the saturated counter hides later ones */
   if (rows->answer[i] == STORE_OLD && counted && counters_are_used_up(f->counters, hash) &&
       (once_bits(&f->once, rows->ref[i]) & CLOSED))
     once_forget(&f->once, rows->ref[i], hash);

@@ -1,4 +1,4 @@
-/* once.c - taking states out of the store that do not come back. */
+/* once.c - removes states from the store for the FORGET_ONCE methods. */
 #include "search/forget/once.h"
 
 bool once_begin(struct once *o, const struct forget_config *config) {

@@ -1,7 +1,7 @@
-/* once.h - letting states go to which nothing leads any more. Private to this folder.
+/* once.h - what the FORGET_ONCE methods share. Private to this folder.
  *
- * Such a state may go when it is closed. Whether it is closed is a bit in the store, which
- * travels with the state.
+ * They delete a state when it is closed and no further event can lead to it. Whether it is
+ * closed is one of its bits in the store.
  */
 #ifndef CAIRN_SEARCH_FORGET_ONCE_H
 #define CAIRN_SEARCH_FORGET_ONCE_H
@@ -13,7 +13,7 @@ struct once {
   uint8_t *row;
 };
 
-/* False if the budget is exhausted; it can be ended then, too. */
+/* False if the budget is exhausted; once_end() works even then. */
 bool once_begin(struct once *, const struct forget_config *);
 void once_end(struct once *);
 
@@ -25,9 +25,9 @@ static inline void once_set_bits(const struct once *o, uint64_t ref, uint64_t bi
   o->config.store_kind->set_bits(o->config.work, ref, bits);
 }
 
-/* The finished hash of a state; `row` NULL: it is asked for. */
+/* The finished hash of a state. If `row` is NULL, the state is fetched by its ref. */
 uint64_t once_hash(const struct once *, uint64_t ref, const uint8_t *row, uint32_t length);
-/* Takes a state out of the store. False: memory does not allow that, and it stays. */
+/* Removes a state from the store. False if it stays because memory ran out. */
 bool once_forget(const struct once *, uint64_t ref, uint64_t hash);
 
 #endif

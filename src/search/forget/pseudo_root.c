@@ -1,27 +1,24 @@
-/* pseudo_root.c - states go when all states before them were expanded.
+/* pseudo_root.c - deletes a state once all its predecessors have been expanded.
  *
  * Parashkevov and Yantchev, "Space efficient reachability analysis through use of pseudo-root
- * states" (TACAS 1997), algorithm 2. The transition system goes backward: it says how many
- * events lead to a state, which is the state's counter when it is stored. Each event that
- * comes to the state takes one off. A closed state whose counter is 0 goes.
+ * states" (TACAS 1997), algorithm 2. When a state is stored, the model computes how many events
+ * lead to it, and that is its counter. Each arriving event decrements the counter, and a closed
+ * state is deleted at 0.
  *
- * The paper counts states before a state, here events are counted: two events from one state
- * to another one are counted twice, and taken off twice, when that state is expanded. So a
- * state goes at the same moment, and nothing has to be compared.
+ * The paper counts predecessor states, and this file counts events. Two events between the same
+ * states are counted twice and subtracted in the same expansion, so a state is deleted at the
+ * same moment, without a check for duplicates.
  *
- * Every state is visited once. Each counted event is one event of one state. One from a state
- * that is reachable comes once, when that state is expanded, as by induction each has been
- * once; so before the last one has come the state is stored, and all of them find it there.
- * What is counted too much, for states before it that are never reached, keeps a state and
- * changes nothing else. Events that a reduction leaves out are taken off where that can be done
- * (tree/unfired.c). Should an event come that was not counted, for a mistake of the model, the
- * state stays, too.
+ * Every state is visited once. By induction, each reachable predecessor is expanded once, so
+ * each counted event arrives at most once. Until the last one the state is stored, and all of
+ * them find it. Events from unreachable predecessors never arrive, which only keeps the state
+ * stored. Events that a reduction skips are subtracted where possible (tree/unfired.c). If a
+ * faulty model lets an uncounted event arrive, the state stays, too.
  *
- * The counter has the bits that the largest number needs, as far as a bound is known, and
- * seven else, beside the one for a closed state. If they do not suffice, or the number
- * cannot be told or was not asked for, the state stays. Where the order goes by the counters of
- * open states, the node of the state follows in the store. What happens where memory is short:
- * shortage.c.
+ * A state's bits in the store are the flags of shortage.h, the counter and, for the order
+ * best:pseudo-root, its node. The counter is as wide as the model's bound on predecessors
+ * needs, or seven bits without a bound. If the count does not fit or was not computed, the
+ * counter is saturated and the state stays. shortage.c handles a lack of memory.
  */
 #include "search/forget/gain.h"
 #include "search/forget/once.h"
@@ -29,8 +26,8 @@
 
 #include "search/frontier/frontier.h"
 
-/* Where so many states in turn that one action has found had no number that fits, only one in
- * SELDOM is asked about. Actions share the entries of a table by their numbers. */
+/* After PATIENCE states in a row that one action discovered had too many predecessors, they are
+ * counted for only one in SAMPLE_PERIOD. Actions share table entries modulo ACTIONS. */
 enum { PATIENCE = 64, SELDOM = 64, ACTIONS = 1024 };
 
 struct forget {
@@ -38,18 +35,18 @@ struct forget {
   struct shortage shortage;
   const struct ts *ts;
   uint64_t *initial; /* finished hashes of the initial states, if there are several; or NULL */
-  uint64_t full;     /* the largest counter, which does not change */
+  uint64_t full;     /* the value of a saturated counter */
   uint32_t shift;    /* of the node, above the counter */
-  bool counted;      /* the order wants to know what open states gain */
-  uint64_t n_full;   /* states of full counters */
-  uint8_t in_vain[ACTIONS]; /* such states; above PATIENCE: and those not asked about since */
+  bool counted;      /* the order needs the gains of open states */
+  uint64_t n_full;   /* states with saturated counters */
+  uint8_t in_vain[ACTIONS]; /* overflows in a row; above PATIENCE, the states skipped since */
   struct gain gain;         /* if counted */
 };
 
 enum { CLOSED = SHORTAGE_CLOSED, ONE = 1 << SHORTAGE_SHIFT, NODE_BITS = 32 };
 enum { USUAL_COUNTER = 7, LARGEST_COUNTER = 16 }; /* bits */
 
-/* One that is full must not be reached by counting; being initial counts, too. */
+/* Wide enough that no true count saturates the counter. Being initial counts as an event. */
 static uint32_t counter_bits(const struct ts_shape *shape) {
   uint64_t most = (uint64_t)shape->most_predecessors + shape->n_initial;
   if (shape->most_predecessors == 0)
@@ -76,8 +73,8 @@ static void close_it(struct forget *f) {
   budget_free(budget, BUDGET_STORE, f, sizeof *f);
 }
 
-/* Being an initial state counts as an event: where there are several, depth-first search comes
- * to one of them after it was reached, and has gone, otherwise. */
+/* Being an initial state counts as an event. Otherwise, with several initial states,
+ * depth-first search could reach and delete one before it starts from there. */
 static bool note_initial(struct forget *f) {
   const struct forget_config *config = &f->once.config;
   uint32_t n = config->shape->n_initial;
@@ -113,8 +110,8 @@ static uint64_t counter_of(const struct forget *f, uint64_t bits) {
   return bits / ONE & f->full;
 }
 
-/* How many events lead to a new state, row i; TS_NONE: that is not known. Numbers that are too
- * large take longest to count, and mostly come of the action that found the state. */
+/* The number of events into the new state in row i, or TS_NONE if unknown. Overflowing counts
+ * take longest to compute, and mostly depend on the discovering action. */
 static uint64_t ask(struct forget *f, const struct rows *rows, uint32_t i) {
   const struct ts_code *code = ts_code(f->ts);
   const struct ts_edge *edge = &rows->batch.edge[i];
@@ -126,7 +123,7 @@ static uint64_t ask(struct forget *f, const struct rows *rows, uint32_t i) {
   return n;
 }
 
-/* The counter of a new state, row i, whose event is taken off. */
+/* The initial counter of the new state in row i, with its discovering event subtracted. */
 static uint64_t count(struct forget *f, const struct rows *rows, uint32_t i) {
   uint64_t n = ask(f, rows, i);
   if (f->initial == NULL)
@@ -145,7 +142,7 @@ static void begin_counting(struct forget *f, const struct rows *rows, uint32_t i
   once_set_bits(&f->once, rows->ref[i], bits);
 }
 
-/* An event has come to a stored state. */
+/* Subtracts an event that arrived at a stored state, and deletes the state if it is done. */
 static void take_off(struct forget *f, uint64_t ref, uint64_t hash) {
   uint64_t bits = once_bits(&f->once, ref), counter = counter_of(f, bits);
   if (counter == f->full)
@@ -169,7 +166,8 @@ static void answered(struct forget *f, const struct rows *rows, uint32_t from, u
   }
 }
 
-/* A state that an earlier row of these has stored has no counter yet: its events wait. */
+/* A state that an earlier row of this batch inserted has no counter yet, so its events are left
+ * for answered(). */
 static void met(struct forget *f, struct rows *rows, uint32_t from, uint32_t to) {
   for (uint32_t i = from; i < to; i++)
     if (rows->answer[i] == STORE_OLD && (from == 0 || once_bits(&f->once, rows->ref[i]) != 0)) {

@@ -1,31 +1,27 @@
-/* shortage.c - what goes where memory is short, of states that else go once nothing leads to
- * them any more.
+/* shortage.c - what the pseudo-root method evicts when memory runs low.
  *
  * Parashkevov and Yantchev ("Space efficient reachability analysis through use of pseudo-root
- * states", section 3.3) let pending states go whose counter is not 0, since they are certain to
- * be reached again, and then closed ones, as in state caching.
+ * states", section 3.3) first evict open states whose counter is not 0, as certain to be
+ * reached again, and then closed ones, as in state caching.
  *
- * *Open states.* A counter alone makes nothing certain: the state before may be one that is
- * never reached, or only through the one that goes. What makes it certain is that an event of
- * another state leads here which is stored, open, and of which nothing was fired yet. When that
- * one is expanded the event comes, and finds a new state. Should it go itself before, then
- * because of a third one that leads to it. So at any time each state that went and has not come
- * back is reached by a path from a stored open state through states that went and have
- * not come back: taking one more out prolongs paths, and expanding the first state of a path
- * brings back the second one. None has been expanded, so each state is still visited once.
- * Breadth-first, one of the next level goes if one of the level in hand leads to it: it comes
- * back at the same depth, and errors are still the nearest ones. (Open states are of these two
- * levels, so a bit says of which.)
+ * Open states. A positive counter alone guarantees nothing: the remaining predecessor may be
+ * unreachable, or reachable only through the state itself. So a state is dropped only if
+ * another state that is stored, open and not yet fired leads to it. Expanding that one
+ * rediscovers the state, and it can itself be dropped only under the same condition. Hence
+ * every dropped state is reachable from a stored open state through dropped states: dropping
+ * another one extends such paths, and expanding the first state of a path restores the second.
+ * No dropped state has been expanded, so each state is still visited once. In breadth-first
+ * order, only a state of the next level is dropped, and only for a predecessor in the current
+ * level. It returns at the same depth, so counterexamples stay shortest. Open states belong to
+ * these two levels, so one bit tells them apart.
  *
- * *Closed states.* When no such state is found any more, the search goes on as state caching,
- * from what it has, in any order: Evangelista and Kristensen, "Search-order independent state
- * caching". All closed states may go that are stored at that moment. From then on the states of
- * the tree stay that were closed later. Then the search ends: of those that were open at that
- * moment there are finitely many, and what is reached from each of them is a tree of which no
- * path has a state twice, for all states of the path are stored when it is prolonged. A counter
- * may come to 0 too early now, since events come more than once, so it only says which state
- * goes first: that to which the fewest events are still to come. It goes at once, when it
- * leaves the tree, if that is none.
+ * Closed states. When no open state can be dropped, the search continues as state caching, in
+ * any order (Evangelista and Kristensen, "Search-order independent state caching"). The closed
+ * states stored at that moment become candidates, and states closed later stay while they are
+ * in the tree. The search terminates: finitely many states were open, and below each of them no
+ * path repeats a state, because all states of a path are stored when it is extended. Events may
+ * now arrive more than once and a counter may reach 0 too early, so counters no longer delete
+ * states; the replacement strategy decides.
  */
 #include "search/forget/shortage.h"
 
@@ -33,7 +29,7 @@
 
 #include "ts/hash.h"
 
-/* Nodes that are looked at for one open state that may go; then there are too few. */
+/* The search for an open state to drop gives up after this many failures in a row. */
 enum { LOOKS = 256 };
 
 static bool is_used(const struct shortage *s) {
@@ -86,7 +82,7 @@ void shortage_note_open(struct shortage *s) {
     once_set_bits(s->once, at->ref, once_bits(s->once, at->ref) | shortage_bits(s, node));
     least = at->depth < least ? at->depth : least;
   }
-  s->level = least; /* whose states are fired next */
+  s->level = least; /* the level that is fired next */
 }
 
 void shortage_note_fired(struct shortage *s, uint32_t node) {
@@ -97,14 +93,14 @@ void shortage_note_fired(struct shortage *s, uint32_t node) {
 
 /* ---- open states ---- */
 
-/* Whether a state with these bits is open and was not fired; by levels, one of the level in
- * hand. */
+/* True if a state with these bits is open and not yet fired and, in breadth-first order, in the
+ * current level. */
 static bool will_be_fired(const struct shortage *s, uint64_t bits) {
   return (bits & (SHORTAGE_CLOSED | SHORTAGE_FIRED)) == 0 &&
          (!s->by_levels || (s->level % 2 != 0) == ((bits & SHORTAGE_ODD) != 0));
 }
 
-/* Whether an event leads to this state from another one that will be fired. */
+/* True if another state that will be fired has an event to this one. */
 static bool is_certain(struct shortage *s, uint64_t ref) {
   const struct forget_config *config = &s->once->config;
   struct rows *rows = &s->rows;
@@ -157,8 +153,8 @@ static uint64_t drop_open(struct shortage *s, uint64_t n) {
 
 /* ---- closed states ---- */
 
-/* The hook: a node leaves the tree. Of those closed before there was a shortage the state is a
- * candidate already, or gone. */
+/* The hook for a node that leaves the tree. If it was closed before the fallback, its state is
+ * already a candidate, or deleted. */
 static bool leaves(void *context, uint32_t node) {
   struct shortage *s = context;
   return cache_take_over(&s->cache, node);
@@ -176,11 +172,11 @@ static bool turn_on(struct shortage *s) {
   return true;
 }
 
-/* Closed states become candidates, as far as a quarter of the free memory lists them: the tree
- * needs the rest. */
+/* Falls back to state caching. Closed states become candidates, as many as a quarter of the
+ * free memory can list; the tree needs the rest. */
 static bool gather(struct shortage *s) {
   const struct forget_config *config = &s->once->config;
-  const struct strategy_facts facts = {0}; /* nothing is known of them */
+  const struct strategy_facts facts = {0}; /* their attributes were not kept */
   const uint32_t rank = strategy_rank(config->strategy, &facts);
   uint64_t cursor = 0;
   if (!turn_on(s))

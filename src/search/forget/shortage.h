@@ -1,53 +1,52 @@
-/* shortage.h - what goes where memory is short, of states that else go once nothing leads to
- * them any more. Private to this folder. See shortage.c.
- */
+/* shortage.h - what the pseudo-root method evicts when memory runs low. Private to this folder.
+ * See shortage.c. */
 #ifndef CAIRN_SEARCH_FORGET_SHORTAGE_H
 #define CAIRN_SEARCH_FORGET_SHORTAGE_H
 
 #include "search/forget/cache.h"
 #include "search/forget/once.h"
 
-/* Of the bits of a state, besides a counter from SHORTAGE_SHIFT on. */
+/* A state's bits in the store. Its counter starts at bit SHORTAGE_SHIFT. */
 enum shortage_bits {
-  SHORTAGE_CLOSED = 1, /* it is not open */
-  SHORTAGE_FIRED = 2,  /* open, and some of its events were fired; where a tree is kept */
-  SHORTAGE_ODD = 4,    /* the depth of an open one; where a tree is kept */
+  SHORTAGE_CLOSED = 1,
+  SHORTAGE_FIRED = 2, /* some of its events were fired; only with a tree */
+  SHORTAGE_ODD = 4,   /* its depth is odd; only with a tree */
   SHORTAGE_SHIFT = 3
 };
 
 struct shortage {
   const struct once *once;
-  uint64_t most; /* the largest counter, as a mask */
+  uint64_t most; /* mask of a state's counter */
   struct rows rows;
   uint64_t *bits;
-  uint32_t cursor; /* among the nodes */
-  bool by_levels;  /* states are found in the order of their depth: that is to stay so */
-  uint64_t level;  /* of the state that was fired last */
-  bool is_on;      /* states may be forgotten that are reached again; */
+  uint32_t cursor; /* for tdtree_next_open() */
+  bool by_levels;  /* the order is breadth-first, so depths must be preserved */
+  uint64_t level;  /* depth of the state that was fired last */
+  bool is_on;      /* it has fallen back to state caching */
   struct cache cache;
 };
 
-/* `once` has begun and stays where it is. False if the budget is exhausted; it can be ended
- * then, too. Where no tree is kept it does nothing. */
+/* `once` must be initialised and must not move. False if the budget is exhausted;
+ * shortage_end() works even then. Without a tree, the module does nothing. */
 bool shortage_begin(struct shortage *, const struct once *once, uint64_t most);
 void shortage_end(struct shortage *);
 
-/* States that may be reached again go: from now on none goes but from here. */
+/* True after the fallback to state caching. From then on, only this module deletes states. */
 static inline bool shortage_is_on(const struct shortage *s) {
   return s->is_on;
 }
 
-/* The first bits of a state with this node, or STORE_NONE, that was just stored. */
+/* The initial bits of a state that was just stored. `node` may be STORE_NONE. */
 uint64_t shortage_bits(const struct shortage *, uint64_t node);
-/* A tree was made of what is open. */
+/* Sets the bits of the open states after a tree was built from them. */
 void shortage_note_open(struct shortage *);
-/* Events of a state with this node were fired. */
+/* Records that events of this node have been fired. */
 void shortage_note_fired(struct shortage *, uint32_t node);
 
-/* Makes room for n states, or as many as can go; how many. */
+/* Evicts up to n states and returns how many. */
 uint64_t shortage_drop(struct shortage *, uint64_t n);
 
-/* Saves what it knows, or loads it. False if memory ran out or the sink refused. */
+/* Saves or loads the module's data. False if memory ran out or the file was refused. */
 bool shortage_pass(struct shortage *, struct sink *);
 
 #endif

@@ -1,15 +1,18 @@
-/* strategy.c - which of the states that may be forgotten go first.
+/* strategy.c - parses replacement strategies and ranks states by them.
  *
- * The criteria of the literature: Holzmann, "Automated protocol validation in Argos"
+ * Most criteria are from the literature: Holzmann, "Automated protocol validation in Argos"
  * (1987); Jard and Jeron, "Bounded-memory algorithms for verification on-the-fly" (1991);
- * Geldenhuys, "State caching reconsidered" (2004: strata and the time of entering the
- * stack); Pelanek, Rosecky, Sedenka, "Evaluation of state caching and state compression
- * techniques" (2008). Ours is the share: the tree is cut into parts of N or a little more
- * states, and the top of each part stays. So expanding a forgotten state again costs about
- * N, wherever it is, which strata (every Nth depth) promise for long paths only, and as
- * few states as possible are kept for that. Each becomes a few bits, and together they are a
- * rank of twelve. Numbers that may be large go in steps of a sixteenth: what is dropped is then
- * among the lowest, not always the very lowest, and no heap has to be kept.
+ * Geldenhuys, "State caching reconsidered" (2004: strata and the time of entering the stack);
+ * Pelanek, Rosecky and Sedenka, "Evaluation of state caching and state compression techniques"
+ * (2008).
+ *
+ * The share is Cairn's own. It cuts the tree into parts of N or slightly more states and keeps
+ * the root of each. Revisiting any evicted state then costs about N expansions, with as few
+ * states kept as possible. Strata (every Nth depth) give that bound only on long paths.
+ *
+ * Each criterion yields a few bits of a 12-bit rank. Large numbers are rounded to about a
+ * sixteenth, so the evicted state is among the lowest but not always the lowest, and no heap is
+ * needed.
  */
 #include "search/forget/strategy.h"
 
@@ -69,7 +72,7 @@ static bool parse_share(struct strategy *s, const char *text, const char *end) {
   return true;
 }
 
-/* What decides among states of one rank; said once at most. */
+/* Sets the tie-break within a rank. False if one was already given. */
 static bool set_pick(struct strategy *s, enum candidates_pick pick) {
   if (s->picks)
     return false;
@@ -78,7 +81,8 @@ static bool set_pick(struct strategy *s, enum candidates_pick pick) {
   return true;
 }
 
-/* Each criterion once; in-degree and frequency share a counter. */
+/* True if the criterion is already in use. in-degree and frequency share a counter, so they
+ * exclude each other. */
 static bool is_asked(const struct strategy *s, enum strategy_what what) {
   uint32_t counted = 1u << STRATEGY_IN_DEGREE | 1u << STRATEGY_FREQUENCY, own = 1u << what;
   return s->asks & (own & counted ? counted : own);
@@ -146,7 +150,7 @@ bool strategy_parse(struct strategy *s, const char *text, const char **why) {
   return true;
 }
 
-/* A value in the bits of its part; one that was wider loses its low bits. */
+/* Puts a value of `wide` bits into its part's field, dropping low bits if that is narrower. */
 static uint32_t fit(const struct strategy_part *part, uint32_t value, uint32_t wide) {
   uint32_t most = (1u << part->bits) - 1;
   value = wide > part->bits ? value >> (wide - part->bits) : value;

@@ -1,19 +1,20 @@
-/* strategy.h - which of the states that may be forgotten go first.
+/* strategy.h - replacement strategies: which candidates are evicted first.
  *
- * A list of criteria joined by "+"; the first that differs decides:
+ * A strategy is a list of criteria joined by "+". The first that separates two states decides.
+ * Each criterion evicts first:
  *
- *   in-degree     states to which few events led
- *   frequency     states reached seldom since they were closed
- *   out-degree    states with few successors, which are cheap to expand again
- *   near          states near to the initial ones; -near: far ones
- *   entry         states that became open early
- *   stratified/P[/O…]   states whose depth modulo P is none of O (0)
- *   share/N       states whose share is less than N: themselves and the shares of those that
- *                 they generated, except of those whose share is N or more
- *   age           states closed early (the rule where nothing else is given to decide)
- *   random        any
+ *   in-degree           states reached by few events
+ *   frequency           states seldom reached since they were closed
+ *   out-degree          states with few successors, which are cheap to expand again
+ *   near                states near the initial ones
+ *   entry               states that were opened early
+ *   stratified/P[/O…]   states whose depth modulo P is none of the offsets O (default 0)
+ *   share/N             states with a share below N; a state's share is 1 plus the shares of
+ *                       those children whose share is below N
+ *   age                 states that were closed early (the default for ties)
+ *   random              any state
  *
- * A "-" in front turns a criterion round. "far" is "-near".
+ * A leading "-" reverses a criterion, and "far" means "-near".
  */
 #ifndef CAIRN_SEARCH_FORGET_STRATEGY_H
 #define CAIRN_SEARCH_FORGET_STRATEGY_H
@@ -37,45 +38,47 @@ enum strategy_what {
 struct strategy_part {
   enum strategy_what what;
   bool reversed;
-  uint32_t shift, bits; /* in the rank */
+  uint32_t shift, bits; /* its field in the rank */
 };
 
 struct strategy {
   uint32_t n;
   struct strategy_part part[4];
-  uint32_t share;   /* from it on shares are equal; 0: nothing asks for them */
-  uint32_t asks;    /* bit enum strategy_what: that criterion is among them */
+  uint32_t share;   /* the N of share/N; 0 if shares are not used */
+  uint32_t asks;    /* bit set of the criteria in use */
   uint32_t period;  /* of the strata */
-  uint64_t offsets; /* bit o: depth modulo period = o is kept */
+  uint64_t offsets; /* bit o: keep states whose depth modulo period is o */
   enum candidates_pick pick;
-  bool picks;        /* the user says so */
+  bool picks;        /* `pick` was given explicitly */
   uint32_t counted;  /* bits of the counter kept with each state, or 0 */
-  bool from_closing; /* the counter begins anew when a state is closed */
+  bool from_closing; /* the counter restarts when a state becomes a candidate */
 };
 
-/* What is known of a state that leaves the tree. */
+/* The attributes of a state that leaves the tree. */
 struct strategy_facts {
   uint64_t depth;
   uint32_t out_degree;
-  uint32_t entry; /* strategy_step() of its number among the visits */
+  uint32_t entry; /* strategy_quantize() of the visits before it was opened */
   uint32_t count;
   uint32_t share;
 };
 
-/* What an empty text means: the best on average where an order has no better one. */
+/* The strategy for an empty text: the best on average, used if the order has no better one. */
 #define STRATEGY_DEFAULT "share/16+random"
 
-/* Parses the text up to its end or a ",". False: *why is a sentence. */
+/* Parses the text up to its end or a ",". On failure, returns false and sets *why to a
+ * message. */
 bool strategy_parse(struct strategy *, const char *text, const char **why);
 
+/* A state's rank, below CANDIDATES_RANKS. The lowest is evicted first. */
 uint32_t strategy_rank(const struct strategy *, const struct strategy_facts *);
-/* One more in a state's counter, in the store's bits. */
+/* Increments the saturating counter in a state's store bits. */
 void strategy_count(const struct strategy *, const struct store_kind *, struct store_work *,
                     uint64_t ref);
-/* The rank with another counter. */
+/* The rank with its counter field replaced by `count`. */
 uint32_t strategy_recount(const struct strategy *, uint32_t rank, uint32_t count);
 
-/* Any number in 8 bits, in steps that grow with it. */
+/* Maps a number to 8 bits, on a roughly logarithmic scale. */
 uint32_t strategy_step(uint64_t number);
 
 #endif

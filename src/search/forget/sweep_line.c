@@ -1,24 +1,23 @@
-/* sweep_line.c - the sweep-line: what is after the least progress of open states goes.
+/* sweep_line.c - the sweep-line method: deletes states with less progress than every open
+ * state.
  *
- * Kristensen and Mailund, "A generalised sweep-line method for safety properties" (2002),
- * with state caching as in section 4.4 of Evangelista and Kristensen. Every state has a
- * progress value. States of the least value among the open ones, a class, are explored
- * by whatever order the search has; states of higher classes wait in a heap. When a
- * class is done, all its closed states are forgotten.
+ * Kristensen and Mailund, "A generalised sweep-line method for safety properties" (2002), with
+ * state caching as in section 4.4 of Evangelista and Kristensen. States with equal progress
+ * form a class. The lowest class is explored in the search's order, while states of higher
+ * classes wait in a heap. When a class is finished, its closed states are deleted.
  *
- * An event may lead back, to a state of lower progress (a regress event). If that
- * state is new, it may have been forgotten before; it is marked persistent, stays for
- * ever, and is explored in the next round. A round begins with the persistent states
- * found in the one before it and ends when nothing waits. The search ends with a round
- * that finds none. It does end: within a round progress only grows, so that the tree,
- * which is kept whole within a class, detects each cycle that stays in one; and no state
- * becomes persistent twice. It visits every state: events are left out only towards
- * stored states, and each stored state is open, or closed and expanded whole, or
+ * A regress event leads to lower progress. If its target is new, it may have been deleted
+ * before; it becomes persistent, is never deleted, and is explored in the next round. A round
+ * starts from the persistent states of the previous one and ends when the heap is empty. The
+ * search ends after a round that finds no persistent state.
+ *
+ * It terminates: within a round progress never falls, the tree keeps its states of the current
+ * class and so detects every cycle inside one, and no state becomes persistent twice. It visits
+ * every state: it stops only at stored states, and each of those is open, fully expanded, or
  * persistent and explored in its round.
  *
- * Without a size, states that left the tree wait for the end of their class. The nodes of
- * states that have gone stay in the tree while they have open descendants: they
- * tell the way to an error.
+ * Unless the cache is full, states that have left the tree stay until their class ends. The
+ * nodes of deleted states stay while they have open descendants, for counterexamples.
  */
 #include "search/forget/cache.h"
 
@@ -27,11 +26,11 @@
 
 struct forget {
   struct cache cache;
-  struct heap later;       /* of higher classes */
+  struct heap later;       /* open nodes of higher classes */
   struct node_list roots;  /* persistent states of the next round */
-  struct node_list closed; /* nodes of the class that are closed and in the tree */
-  struct segments place;   /* by node: its index there */
-  uint64_t now;            /* progress of the class */
+  struct node_list closed; /* closed nodes of this class that are still in the tree */
+  struct segments place;   /* [node]: its index in `closed` */
+  uint64_t now;            /* progress of the current class */
   uint64_t members;        /* states of the class in memory */
   uint64_t persistent, widest, rounds;
   bool began;
@@ -101,7 +100,7 @@ static struct forget *open_it(const struct forget_config *config) {
   return f;
 }
 
-/* What is being expanded is of the class `now`. Initial states wait for resume(). */
+/* The state being expanded is in the class `now`. Initial states wait for resume(). */
 static bool added(struct forget *f, uint32_t node, uint32_t pred, const uint8_t *row,
                   uint32_t length, bool *later) {
   uint64_t key = measure_of(f->cache.config.progress, row, length);
@@ -119,7 +118,7 @@ static bool added(struct forget *f, uint32_t node, uint32_t pred, const uint8_t 
   return node_list_add(&f->roots, node);
 }
 
-/* Forgets the closed states of the class. */
+/* Deletes the closed states of the current class. */
 static void end_class(struct forget *f) {
   struct tdtree *tree = f->cache.config.tree;
   for (uint64_t i = 0; i < f->closed.n; i++) {
@@ -149,7 +148,7 @@ static bool begin_round(struct forget *f) {
   return true;
 }
 
-/* The next class. */
+/* Ends the current class and starts the next, in a new round if necessary. */
 static enum forget_resumed resume(struct forget *f, bool (*add)(void *, uint32_t),
                                   void *context) {
   end_class(f);
@@ -170,14 +169,14 @@ static enum forget_resumed resume(struct forget *f, bool (*add)(void *, uint32_t
   return FORGET_MORE;
 }
 
-/* All candidates are of the class: those of the one before went when it ended. */
+/* All candidates are in the current class, since those of earlier ones were deleted. */
 static uint64_t drop(struct forget *f, uint64_t n) {
   uint64_t dropped = cache_drop(&f->cache, n);
   f->members -= dropped < f->members ? dropped : f->members;
   return dropped;
 }
 
-/* Where a closed node is in its list is found out anew. */
+/* `position` is not saved; loading rebuilds it. */
 static bool pass(struct forget *f, struct sink *sink) {
   sink_section(sink, "sweep-line");
   uint64_t *const number[] = {&f->now, &f->members, &f->persistent, &f->widest, &f->rounds};
