@@ -1,4 +1,4 @@
-/* buckets.c - open nodes by a small number: see buckets.h. */
+/* buckets.c - a bucket queue of open nodes. See buckets.h. */
 #include "search/tree/buckets.h"
 
 #include "search/tree/tdtree.h"
@@ -18,7 +18,7 @@ void buckets_free(struct buckets *b) {
   b->room = 0;
 }
 
-/* Room for this node. */
+/* Grows the array of links until it covers this node. */
 static bool reach(struct buckets *b, uint32_t node) {
   while (node >= b->room) {
     uint64_t had = b->room;
@@ -69,7 +69,7 @@ static void unlink_it(struct buckets *b, uint32_t node) {
 
 void buckets_move(struct buckets *b, uint32_t node, int32_t by) {
   if (node >= b->room || !b->at[node].waits)
-    return; /* there was no memory to add it */
+    return; /* adding it failed for lack of memory */
   unlink_it(b, node);
   b->at[node].number = (int16_t)within(b->at[node].number + by, INT16_MIN, INT16_MAX);
   link_last(b, node);

@@ -1,8 +1,8 @@
-/* buckets.h - open nodes by a small number, which may change while they wait.
+/* buckets.h - a bucket queue of open nodes, by a small key that may change while they wait.
  *
- * Of each number a list of nodes, linked by their own numbers, so that one is added, moved or
- * taken in constant time. Nodes of the least number come first, of them the one that has waited
- * longest with this number.
+ * Each key has a doubly linked list, threaded through an array indexed by node, so adding,
+ * moving and taking a node take constant time. The lowest key comes first, and within it the
+ * node that has had this key longest.
  */
 #ifndef CAIRN_SEARCH_TREE_BUCKETS_H
 #define CAIRN_SEARCH_TREE_BUCKETS_H
@@ -12,10 +12,10 @@
 
 #include <stdbool.h>
 
-enum { BUCKETS = 64 }; /* for the numbers around 0; others go to the first and the last one */
+enum { BUCKETS = 64 }; /* for keys around 0; others share the first and the last bucket */
 
 struct bucket_link {
-  uint32_t next, before; /* in its list; TDTREE_NONE: none */
+  uint32_t next, before; /* in its list, or TDTREE_NONE */
   int16_t number;
   bool waits; /* it is in a list */
 };
@@ -24,7 +24,7 @@ struct buckets {
   struct bucket_link *at; /* by node */
   uint64_t room;
   uint32_t first[BUCKETS], last[BUCKETS];
-  uint64_t any; /* lists that are not empty */
+  uint64_t any; /* bit i: list i is not empty */
   uint64_t n;
   struct budget *budget;
 };
@@ -32,16 +32,17 @@ struct buckets {
 void buckets_init(struct buckets *, struct budget *);
 void buckets_free(struct buckets *);
 
-/* Adds to the number of a node, if it waits. */
+/* Adds `by` to a node's key, if the node is queued. */
 void buckets_move(struct buckets *, uint32_t node, int32_t by);
 
-/* With the number 0. False if the budget is exhausted. */
+/* Adds a node with the key 0. False if the budget is exhausted. */
 bool buckets_add(struct buckets *, uint32_t node);
 
-/* Takes the first one; there must be one. */
+/* Removes and returns the first node. The queue must not be empty. */
 uint32_t buckets_take(struct buckets *);
 
-/* Saves them, or loads them into empty ones. False if memory ran out or the sink refused. */
+/* Saves the queue, or loads it into an empty one. False if memory ran out or the file was
+ * refused. */
 bool buckets_pass(struct buckets *, struct sink *);
 
 #endif

@@ -1,13 +1,14 @@
-/* chain.c - states with one successor need not be kept for the tree.
+/* chain.c - chain reduction: states with one successor may be evicted while still in the tree.
  *
  * Evangelista and Kristensen, "Search-order independent state space caching", section 4.1,
- * after Behrmann, Larsen and Pelánek, "To store or not to store": a cycle is still detected if
- * of every run of states with a single successor the last is kept. So when the search has left
- * such a chain, its states may be forgotten, although their nodes stay for the way to an error.
- * Why the search still ends: docs/methods/caching.md.
+ * after Behrmann, Larsen and Pelánek, "To store or not to store". A cycle is still detected if
+ * the state that ends each chain is kept. So once the search has left a chain, its states may
+ * be evicted; their nodes stay, for counterexamples. docs/methods/caching.md proves
+ * termination.
  */
 #include "search/tree/inside.h"
 
+/* Makes the states of the chain that ends at `node` candidates for eviction. */
 static bool release(struct tdtree *nodes, uint32_t node) {
   for (; node != TDTREE_NONE; node = tdtree_at(nodes, node)->pred) {
     const struct tdtree_node *at = tdtree_at(nodes, node);

@@ -1,10 +1,10 @@
-/* distinct.c - how many different states were reached, as an estimate.
+/* distinct.c - estimates the number of distinct states with a HyperLogLog sketch.
  *
- * Flajolet, Fusy, Gandouet, Meunier, "HyperLogLog: the analysis of a near-optimal
- * cardinality estimation algorithm" (2007): of the hashes that fall to one register the
- * most leading zeros are kept, and the mean of what they stand for grows with the number
- * of different hashes. The estimate is that of Ertl, "New cardinality estimation algorithms
- * for HyperLogLog sketches" (2017), which is as good where registers are empty.
+ * Flajolet, Fusy, Gandouet and Meunier, "HyperLogLog: the analysis of a near-optimal
+ * cardinality estimation algorithm" (2007). Each register keeps the longest run of leading
+ * zeros among its hashes, which grows with the number of distinct hashes. The estimator is that
+ * of Ertl, "New cardinality estimation algorithms for HyperLogLog sketches" (2017), which stays
+ * accurate while some registers are empty.
  */
 #include "search/tree/distinct.h"
 
@@ -23,7 +23,7 @@ static double sigma(double x) {
 
 uint64_t distinct_count(const uint8_t *registers) {
   const double m = DISTINCT_REGISTERS;
-  uint32_t with[64] = {0}; /* registers by what they hold */
+  uint32_t with[64] = {0}; /* [value]: the number of registers that hold it */
   for (uint32_t i = 0; i < DISTINCT_REGISTERS; i++)
     with[registers[i] % 64]++;
   if (with[0] == DISTINCT_REGISTERS)

@@ -1,4 +1,4 @@
-/* due.c - when a tree is made in mid-search: late.c, graft.c. */
+/* due.c - decides when late.c and graft.c build the tree in mid-search. */
 #include "search/tree/inside.h"
 
 bool due_at(const struct worker *w, uint64_t most) {

@@ -1,20 +1,20 @@
-/* graft.c - breadth-first, where states are forgotten once: the tree is made when seven eighths
- * of the memory are used.
+/* graft.c - builds the tree of a breadth-first pseudo-root search when 7/8 of the memory is
+ * used.
  *
- * Until then no tree is needed (once.c), and how each state was found is known in 1.3 bytes
- * (parents.h). But when memory is short, states go that may be reached again, and then it is
- * (forget/shortage.c). What leads from the initial state to those that are open then has
- * left memory, or may: so each of them becomes a root. Its node keeps the number that it has
- * among the parents, which lead on from there to the initial state.
+ * Until then the search needs no tree (once.c), and parent links of 1.3 bytes per state give
+ * the counterexamples (parents.h). When memory runs low, it starts to evict states that may be
+ * reached again (forget/shortage.c), which does need one. The ancestors of the open states may
+ * already be deleted, so each open state becomes a root. Its node keeps the state's number in
+ * the parent links, which lead from there back to the initial state.
  */
 #include "search/tree/inside.h"
 
 #include "search/error/parents.h"
 #include "search/tree/node_list.h"
 
-/* Whether there is memory for n nodes, and for the order to list them. */
+/* True if there is memory for n nodes and for the lists that hold them. */
 static bool has_room(const struct worker *w, uint64_t n) {
-  enum { LISTED = 4 * sizeof(uint32_t) }; /* twice, in arrays that grow */
+  enum { LISTED = 4 * sizeof(uint32_t) }; /* two lists, in growing arrays */
   const uint64_t bytes = n * (sizeof(struct tdtree_node) + LISTED);
   struct budget *budget = w->search->budget;
   return bytes < budget_limit(budget) - budget_used_all(budget);
@@ -22,7 +22,7 @@ static bool has_room(const struct worker *w, uint64_t n) {
 
 static bool add_root(struct tree *tree, const struct open *open, struct node_list *list) {
   if (open->number >= TDTREE_NONE)
-    return false; /* a node has no room for the number */
+    return false; /* the number does not fit in a node */
   const struct ts_event event = {open->by.action, (uint32_t)open->number};
   uint32_t node =
       tdtree_add(&tree->nodes, TDTREE_NONE, event, open->name, open->row, open->length);
@@ -34,7 +34,7 @@ static bool add_root(struct tree *tree, const struct open *open, struct node_lis
   return node_list_add(list, node);
 }
 
-/* The order gives its open states away one by one, as if nothing led on from them. */
+/* Drains the order's n open states into roots, by treating each as if it had no successors. */
 static bool add_roots(struct tree *tree, uint64_t n, struct node_list *list) {
   struct worker *w = tree->worker;
   struct open open;
@@ -45,6 +45,7 @@ static bool add_roots(struct tree *tree, uint64_t n, struct node_list *list) {
   return true;
 }
 
+/* Builds the tree and reopens the order on its nodes. False if memory ran out. */
 static bool make(struct tree *tree, uint64_t n, struct node_list *list) {
   struct worker *w = tree->worker;
   struct search *s = w->search;
@@ -79,7 +80,7 @@ void graft_make(struct tree *tree) {
     return;
   }
   if (!has_room(w, w->found - first)) {
-    tree->grafts = false; /* it ends when memory is exhausted */
+    tree->grafts = false; /* the search will end when memory runs out */
     return;
   }
   search_keep_trail(s);

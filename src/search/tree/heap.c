@@ -1,4 +1,4 @@
-/* heap.c - open nodes of which the one with the least key comes first: a binary heap. */
+/* heap.c - a binary heap of open nodes. */
 #include "search/tree/heap.h"
 
 #include "base/array.h"

@@ -1,4 +1,4 @@
-/* heap.h - open nodes of which the one with the least key comes first. */
+/* heap.h - a priority queue of open nodes, lowest key first. */
 #ifndef CAIRN_SEARCH_TREE_HEAP_H
 #define CAIRN_SEARCH_TREE_HEAP_H
 
@@ -7,7 +7,7 @@
 
 struct heap_item {
   uint64_t key;
-  uint32_t age; /* among equal keys the older first */
+  uint32_t age; /* insertion number; ties go to the older item */
   uint32_t node;
 };
 
@@ -23,14 +23,16 @@ void heap_free(struct heap *);
 /* False if the budget is exhausted. */
 bool heap_add(struct heap *, uint64_t key, uint32_t node);
 
-/* The first one; there must be one. */
+/* The heap must not be empty. */
 static inline struct heap_item heap_first(const struct heap *heap) {
   return heap->at[0];
 }
 
+/* Removes the first item. */
 void heap_take(struct heap *);
 
-/* Saves it, or loads it into an empty one. False if memory ran out or the sink refused. */
+/* Saves the heap, or loads it into an empty one. False if memory ran out or the file was
+ * refused. */
 bool heap_pass(struct heap *, struct sink *);
 
 #endif

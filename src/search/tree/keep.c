@@ -1,8 +1,8 @@
-/* keep.c - making the tree of open states, and keeping it while the search goes on.
+/* keep.c - maintains the tree of open states during the search, and enforces the cache size.
  *
- * The lines that figure 3 of Evangelista and Kristensen ("Search-order independent state space
- * caching") adds to the loop, as a watch: new states become nodes, and what is forgotten makes
- * room.
+ * These are the lines that figure 3 of Evangelista and Kristensen ("Search-order independent
+ * state space caching") adds to the search loop, written as a watch: new states become nodes,
+ * and states are evicted when space is needed.
  */
 #include "search/tree/inside.h"
 
@@ -10,7 +10,7 @@
 #include "search/tree/rebuilt.h"
 #include "search/tree/unfired.h"
 
-/* One of that many parts of the budget: what a store takes, it never gives back. */
+/* 1/RESERVE of the budget is held back for the tree, because a store never returns memory. */
 enum { RESERVE = 8 };
 
 /* ---- the watch ---- */
@@ -22,15 +22,15 @@ static void tell_matched(const struct tdtree *nodes, const struct rows *rows, ui
       nodes->hooks.matched(nodes->hooks.context, rows->ref[i]);
 }
 
-/* A new state becomes a node. Where some wait for their turn elsewhere, it may be one of them
- * and is not new to the order then. False if memory ran out. */
+/* Makes a node for the new state in row i. If the sweep-line postpones the state, its answer
+ * becomes OPEN_LATER, so that the order ignores it. False if memory ran out. */
 static bool add_node(struct tree *tree, struct rows *rows, uint32_t i, uint32_t entry) {
   const struct ts_edge *edge = &rows->batch.edge[i];
   const uint64_t from = tree->worker->search->is_partition ? rows->parent[i] : rows->pred[i];
   bool later = false;
   uint32_t pred = from == STORE_NONE ? TDTREE_NONE : tdtree_node(from);
   uint32_t node = tree->nodes.rebuilds
-                      ? tdtree_node(rows->ref[i] / 2) /* the store made it */
+                      ? tdtree_node(rows->ref[i] / 2) /* the store has made the node */
                       : tdtree_add(&tree->nodes, pred, edge->event, rows->ref[i],
                                    rows_at(rows, i), edge->length);
   if (node == TDTREE_NONE)
@@ -51,7 +51,7 @@ static bool add_node(struct tree *tree, struct rows *rows, uint32_t i, uint32_t 
   return fine;
 }
 
-/* There is no memory for the nodes of rows [from, to). */
+/* Marks rows [from, to) as having no node, for lack of memory, and returns `from`. */
 static uint32_t without_nodes(struct rows *rows, uint32_t from, uint32_t to) {
   for (uint32_t i = from; i < to; i++)
     rows->number[i] = STORE_NONE;
@@ -73,7 +73,7 @@ static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32
   return to;
 }
 
-/* Counts the successors of a state, where somebody goes by that. */
+/* Counts a state's successors, for chain reduction and the out-degree criterion. */
 static bool fired(void *context, const struct open *open, uint32_t from, bool more) {
   struct tree *tree = context;
   const struct ts_batch *batch = &open->into->batch;
@@ -86,7 +86,7 @@ static bool fired(void *context, const struct open *open, uint32_t from, bool mo
   return more || !tree->chains || chain_fired(tree, node);
 }
 
-/* The way in a tree made in mid-search of what was open: the parents lead to its roots. */
+/* The path to a node of a grafted tree: the parent links supply the part before its root. */
 static uint64_t path_by_parents(struct search *s, uint32_t node, struct ts_event *event) {
   const struct tdtree *nodes = &s->tree->nodes;
   uint64_t n = (uint64_t)tdtree_at(nodes, node)->depth + 1, left = n;
@@ -149,8 +149,8 @@ bool tree_begin(struct tree *tree) {
   return (tree->forget_kind == NULL || tree_begin_forgetting(tree)) && tree_listen(tree);
 }
 
-/* A part of the budget is kept back for the tree and the open states, or half of what is
- * left where the tree is grafted. A store that rebuilds states leaves it free by itself. */
+/* Holds back part of the budget for the tree and the open states; for a grafted tree, at most
+ * half of what is left. A rebuilding store leaves a reserve by itself. */
 static void claim_reserve(struct tree *tree) {
   struct budget *budget = tree->worker->search->budget;
   uint64_t part = budget_limit(budget) / RESERVE;
@@ -176,7 +176,8 @@ bool tree_listen(struct tree *tree) {
                              .fired = fired,
                              .answered = answered});
   s->way = (struct way){.of = WAY_TREE, .path = path};
-  return !tree_forgets_once(w) || once_listen(tree); /* it hears of nodes, so it comes after */
+  /* its watch needs the nodes, so it is last */
+  return !tree_forgets_once(w) || once_listen(tree);
 }
 
 void tree_close(struct search *s) {
@@ -197,7 +198,7 @@ void tree_close(struct search *s) {
   s->tree = NULL;
 }
 
-/* ---- room ---- */
+/* ---- eviction ---- */
 
 static void return_reserve(struct tree *tree) {
   if (tree->reserve > 0)
@@ -205,7 +206,7 @@ static void return_reserve(struct tree *tree) {
   tree->reserve = 0;
 }
 
-/* Memory is short: the store is not to grow any more, and the reserve is free for others. */
+/* Stops the growth of the store and releases the reserve for the tree and the order. */
 static void save_memory(struct tree *tree) {
   struct worker *w = tree->worker;
   return_reserve(tree);
@@ -218,8 +219,8 @@ static uint64_t drop(struct tree *tree, uint64_t n) {
   return kind->traits & FORGET_DROPS ? kind->drop(tree->forget, n) : 0;
 }
 
-/* Where states are rebuilt, a node cannot take the place of an evicted state. So the tree gets
- * more memory only if all whole states go; they come back as far as it leaves room. */
+/* With a rebuilding store, a node cannot reuse the space of an evicted state. So the tree gains
+ * memory only if all full states are evicted; the cache then refills what remains. */
 static bool evict_all(struct tree *tree) {
   return drop(tree, UINT64_MAX) > 0 && rebuilt_release(&tree->nodes);
 }
@@ -237,10 +238,10 @@ void tree_shrink(struct tree *tree) {
 
 uint64_t tree_room_left(struct tree *tree) {
   if (tree->nodes.rebuilds && rebuilt_is_short(&tree->nodes))
-    evict_all(tree); /* in time, for orders cannot ask for room */
+    evict_all(tree); /* early, because orders cannot ask for memory */
   uint64_t stored = tree->worker->figures.stored;
   if (tree->grafts && !tree->has_nodes)
-    return UINT64_MAX; /* the tree will be made before that matters */
+    return UINT64_MAX; /* the tree will be built before the limit is reached */
   if (stored < tree->most_stored)
     return tree->most_stored - stored;
   return tree->forget == NULL || drop(tree, 1) > 0 ? 1 : 0;
@@ -254,7 +255,7 @@ bool tree_make_room(struct search *s) {
   if (tree->nodes.rebuilds)
     return evict_all(tree);
   if (tree_forgets_once(s->worker))
-    return_reserve(tree); /* listing what may go takes memory */
+    return_reserve(tree); /* listing the candidates takes memory */
   if (drop(tree, part) == 0)
     return false;
   save_memory(tree);
@@ -269,7 +270,7 @@ void tree_look(struct worker *w) {
     save_memory(tree);
 }
 
-/* ---- the rest ---- */
+/* ---- resuming, statistics and checkpoints ---- */
 
 static bool add_to_order(void *context, uint32_t node) {
   struct worker *w = context;
@@ -290,9 +291,9 @@ static uint64_t least(uint64_t a, uint64_t b) {
   return a < b ? a : b;
 }
 
-/* How many different states there were among those that were new when they came: at least as
- * many as were stored at a time. As many as are above that were expanded again, as far as they
- * were expanded, and forgotten before. */
+/* Estimates the distinct states among those that the store called new; there are at least as
+ * many as the peak stored. The rest count as revisits, but no more than were evicted or
+ * expanded. */
 static void estimate_met(const struct tree *tree, struct search_figures *figures) {
   struct search_forgetting *f = &figures->forgetting;
   uint64_t found = tree->worker->found, met = found;

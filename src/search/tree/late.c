@@ -1,15 +1,14 @@
-/* late.c - breadth-first, the tree of open states is made when half of the memory is used.
+/* late.c - builds the tree of a breadth-first caching search when half of the memory is used.
  *
- * Until something has to be forgotten, a breadth-first search over a store that numbers its
- * states needs no tree: what is open is a range of numbers, and which state was found by
- * which is known in 1.3 bytes each (parents.h). So the plain search runs, and what it knows
- * is turned into a tree later, in one pass backwards, which marks the states that open ones
- * came from, and one forwards, which makes nodes of these and candidates of all others. Then
- * the order is opened anew and given the open states, in the order in which it would have
- * expanded them.
+ * Until something must be evicted, a breadth-first search over a store that numbers its states
+ * needs no tree: the open states are a range of numbers, and parent links take 1.3 bytes per
+ * state (parents.h). So a plain search runs first, and is converted in two passes. A backward
+ * pass marks the ancestors of the open states. A forward pass makes nodes of the marked and the
+ * open states, and eviction candidates of all others. The order is then reopened and given the
+ * open states in their original sequence.
  *
- * Of a closed state it is known then how deep it is, when it was found, its share, and how
- * many events led to it. This is for strategies that do not ask for more.
+ * For a closed state, this yields its depth, time of entry, share and in-degree, so it serves
+ * only strategies that use no other criterion.
  */
 #include "search/tree/inside.h"
 
@@ -23,12 +22,12 @@
 struct making {
   struct tree *tree;
   struct search *search;
-  uint64_t n, head;       /* states, and the first open one */
-  uint64_t *mark;         /* closed states that open ones came from */
-  uint8_t *share;         /* of each state, or NULL: the strategy does not ask */
-  struct node_list nodes; /* of marked and of open states, in their order */
-  uint64_t n_closed;      /* of them */
-  uint64_t at, rank;      /* marked states in front of state `at` */
+  uint64_t n, head;       /* the number of states; the first open one */
+  uint64_t *mark;         /* bit set: closed ancestors of open states */
+  uint8_t *share;         /* [state], or NULL if the strategy uses no shares */
+  struct node_list nodes; /* of the marked and the open states, by state number */
+  uint64_t n_closed;      /* how many of these nodes are closed */
+  uint64_t at, rank;      /* `rank` marked states precede state `at` */
   uint8_t *row, *parent;
 };
 
@@ -45,7 +44,8 @@ bool late_may_wait(const struct worker *w) {
           options->forget.cache_size / 2 > SEARCH_MOST_ROWS);
 }
 
-/* The watch until then: counts for the states that events led to, as the tree would. */
+/* The watch before the tree exists: counts in-degrees as the tree would, and requests the
+ * conversion when it is due. */
 static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32_t to,
                          bool put) {
   struct tree *tree = context;
@@ -72,13 +72,15 @@ static uint8_t sum(uint32_t a, uint32_t b) {
   return (uint8_t)(a + b > 255 ? 255 : a + b);
 }
 
-/* A state that has left the tree: as cache.c does when one leaves. */
+/* Completes the share of a state outside the tree and passes it to its parent, as cache.c
+ * does. */
 static void tell_share(struct making *m, uint64_t id, uint64_t parent) {
   m->share[id] = sum(m->share[id], 1);
   if (m->share[id] < m->search->options->forget.strategy->share && parent != UINT64_MAX)
     m->share[parent] = sum(m->share[parent], m->share[id]);
 }
 
+/* The backward pass. */
 static void mark_parents(struct making *m) {
   struct parents_cursor cursor = {0};
   for (uint64_t id = m->n; id-- > 0;) {
@@ -95,7 +97,7 @@ static void mark_parents(struct making *m) {
   }
 }
 
-/* The node of a state's parent; parents never descend. */
+/* The node of a marked state. Successive calls must not ask for lower numbers. */
 static uint32_t node_of(struct making *m, uint64_t parent) {
   for (; m->at < parent; m->at++)
     m->rank += marked(m, m->at);
@@ -126,12 +128,12 @@ static bool add_node(struct making *m, uint64_t id, const struct parents_step *s
   return node_list_add(&m->nodes, node);
 }
 
-/* All states, in their order. */
+/* The forward pass: makes each state a node or a candidate. */
 static bool sort_states(struct making *m) {
   struct search *s = m->search;
   struct tree *tree = m->tree;
   struct parents_walk walk = {0};
-  uint64_t depth = 0, level = 0; /* level: the first state of this depth */
+  uint64_t depth = 0, level = 0; /* level: the first state at this depth */
   for (uint64_t id = 0; id < m->n; id++) {
     struct parents_step step = parents_next(&s->parents, &walk);
     if (step.parent != UINT64_MAX && step.parent >= level) {
@@ -151,7 +153,7 @@ static bool sort_states(struct making *m) {
   return true;
 }
 
-/* The order goes on with what is open. */
+/* Closes the marked nodes and reopens the order on the open ones. */
 static bool take_over(struct making *m) {
   struct worker *w = m->tree->worker;
   if (!tdtree_shut(&m->tree->nodes, m->nodes.at, m->n_closed))

@@ -1,4 +1,4 @@
-/* node_list.h - an array of open nodes that grows. For orders that keep a tree. */
+/* node_list.h - a growing array of tree nodes. */
 #ifndef CAIRN_SEARCH_TREE_NODE_LIST_H
 #define CAIRN_SEARCH_TREE_NODE_LIST_H
 
@@ -28,7 +28,8 @@ static inline bool node_list_add(struct node_list *nodes, uint32_t node) {
   return true;
 }
 
-/* Saves them, or loads them into an empty one. False if memory ran out or the sink refused. */
+/* Saves the list, or loads it into an empty one. False if memory ran out or the file was
+ * refused. */
 static inline bool node_list_pass(struct node_list *nodes, struct sink *sink) {
   void *at = nodes->at;
   sink_pass(sink, &nodes->n, sizeof nodes->n);

@@ -1,17 +1,17 @@
-/* once.c - forgetting states that are not reached again, which needs no tree of open states.
+/* once.c - drives the FORGET_ONCE methods, which need no tree of open states.
  *
- * Whoever forgets them is told of each event when it has come to its target, and of each state
- * that need not be kept any longer for being open. That is when it was fired, for the order has
- * a copy in hand, and rows do not say of which stored state they are successors
- * (names_are_of_use() in order.c); or, where the order keeps a tree, when it is closed there,
- * for it may be handed out more than once before.
+ * The method is told when an event arrives at its target, and when a state no longer has to be
+ * kept as open. Normally that is as soon as the state has been fired, because the order has a
+ * copy and rows do not refer to their stored parents (see search/order.c). If the order works
+ * on a tree, it is when the node is closed, because the state may be handed out several times
+ * before that.
  */
 #include "search/tree/inside.h"
 
 #include "search/tree/distinct.h"
 #include "search/tree/unfired.h"
 
-/* The store's name of a state, where the order does not know it. */
+/* Looks up the ref of a state, for orders that do not know it. */
 static uint64_t look_up(struct tree *tree, const struct open *open) {
   const struct worker *w = tree->worker;
   struct rows *one = &tree->one;
@@ -20,8 +20,8 @@ static uint64_t look_up(struct tree *tree, const struct open *open) {
   return one->answer[0] == STORE_OLD ? one->ref[0] : STORE_NONE;
 }
 
-/* A state is fired in parts where not all of its successors fit. The cursor has moved on by
- * now and does not say which part is the first, so each is told of. */
+/* A state whose successors do not fit in one batch is fired in parts. The cursor has already
+ * advanced and cannot identify the first part, so every part is reported. */
 static void note_begun(struct tree *tree, const struct open *open) {
   if ((tree->forget_kind->traits & FORGET_BACKWARD) && !open_is_noted(open))
     tree->forget_kind->begun(tree->forget, tdtree_node(open->number));
@@ -30,15 +30,15 @@ static void note_begun(struct tree *tree, const struct open *open) {
 static bool closed(void *context, uint64_t number) {
   struct tree *tree = context;
   uint32_t node = tdtree_node(number);
-  bool stays = tree->nodes.hooks.leaves != NULL; /* memory is short: until it leaves the tree */
+  bool stays = tree->nodes.hooks.leaves != NULL; /* evicting: pinned until it leaves the tree */
   uint64_t ref = stays ? tdtree_at(&tree->nodes, node)->ref : tdtree_unpin(&tree->nodes, node);
   if (ref != STORE_NONE)
     tree->forget_kind->closed(tree->forget, ref, NULL, 0);
   return true;
 }
 
-/* Whether the order asks the store for no state that was fired, and memory is not short: then
- * states need not be kept for being open until they are closed. */
+/* True if a state can be released as soon as it has been fired: the order has its own copy, and
+ * eviction has not begun. */
 static bool has_copies(const struct tree *tree) {
   return (tree->worker->order->traits & FRONTIER_PATH) && tree->nodes.hooks.leaves == NULL;
 }
@@ -84,7 +84,7 @@ static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32
       unfired_settle(tree, rows, from, to);
     return to;
   }
-  for (uint32_t i = from; i < to; i++) /* mostly one run of old rows */
+  for (uint32_t i = from; i < to; i++) /* usually one run of stored rows */
     if (rows->answer[i] == STORE_OLD)
       tree->forget_kind->answered(tree->forget, rows, i, i + 1);
   return to;

@@ -3,15 +3,16 @@
  * Evangelista and Kristensen, "Search-order independent state caching", section 4.3. A node
  * already has a predecessor and an event, and its ancestors stay as long as it does. So a state
  * of the tree is only an index entry that names its node, and is rebuilt by firing the events
- * of its path. A state that leaves the tree may outlive its predecessor: it is kept whole.
+ * of its path. A state that leaves the tree may outlive its predecessor, so it is stored in
+ * full.
  *
  * This store is here, and not with the others, because it reads and makes nodes. ComBack's own
- * backedge table (store/back/) would repeat what the nodes say, and cannot reuse entries.
+ * backedge table (store/back/) would duplicate the nodes, and cannot reuse entries.
  *
- * Refs are even for nodes and odd for whole states, and one index holds both. Two things keep
- * paths short. One of every `apart` node numbers is an anchor, whose state is kept; which one
- * follows from the number, so anchors need no table. And a direct-mapped cache holds the states
- * that were put or rebuilt last. Both are overwritten when a node number is used again.
+ * Refs are even for nodes and odd for full states, and one index holds both. Two things keep
+ * paths short. One in every `spacing` node numbers is an anchor, whose state is kept; the
+ * number determines which, so anchors need no table. And a direct-mapped cache holds the states
+ * that were last inserted or rebuilt. Both are overwritten when a node number is reused.
  */
 #include "search/tree/rebuilt.h"
 
@@ -23,32 +24,32 @@
 #include <stdlib.h>
 
 enum {
-  APART = 32,    /* nodes per anchor, unless the user says */
-  CACHED = 4096, /* states in the cache unless the user says, */
-  SHARE = 64,    /* but no more than fit in this part of the budget */
-  RESERVE = 8    /* whole states leave this part of the free memory to the tree */
+  APART = 32,    /* default number of nodes per anchor */
+  CACHED = 4096, /* default number of states in the cache, */
+  SHARE = 64,    /* limited to 1/CACHE_SHARE of the budget */
+  RESERVE = 8    /* full states leave 1/RESERVE of the free memory to the tree */
 };
 
 struct cached {
-  uint32_t node; /* 0, which is no node: free */
+  uint32_t node; /* 0, which is never a node, if the entry is empty */
   uint32_t length;
   uint8_t row[];
 };
 
 struct store {
-  struct store_work work; /* of the one worker */
+  struct store_work work; /* of the only worker */
   struct budget *budget;
   const struct ts *ts;
   struct tdtree *tree;
   struct pack *pack;
   const struct hash *hash;
   uint64_t hash_mask;
-  uint64_t fired;   /* events, to rebuild states */
-  uint64_t reserve; /* bytes that whole states leave free, */
-  uint64_t left;    /* and those that were free when they last grew */
+  uint64_t fired;   /* events fired to rebuild states */
+  uint64_t reserve; /* bytes that the full states leave free */
+  uint64_t left;    /* bytes that were free when they last grew */
   uint32_t apart;   /* 0: there are no anchors */
   uint32_t stride;
-  uint64_t places; /* of the cache, which has one more to fire into */
+  uint64_t places; /* of the cache; an extra one is scratch for firing */
   uint8_t *cache, *packed;
   struct index index;
   struct vacant removed;
@@ -63,7 +64,7 @@ static struct cached *place_at(const struct store *s, uint64_t place) {
   return (struct cached *)(void *)(s->cache + place * (sizeof(struct cached) + s->stride));
 }
 
-/* Of the cache, and of `packed` after it. */
+/* The size of the cache and of the buffer `packed` after it. */
 static uint64_t cache_bytes(const struct store *s) {
   return (s->places + 1) * (sizeof(struct cached) + s->stride) + pack_room(s->pack) + 16;
 }
@@ -130,8 +131,8 @@ void rebuilt_attach(struct tdtree *tree) {
 
 /* ---- rebuilding ---- */
 
-/* The anchor of each run of `apart` numbers is at an irregular place in it, or paths whose
- * numbers grow in equal steps could miss all anchors. */
+/* Each run of `spacing` numbers has its anchor at a pseudo-random offset. Otherwise a path
+ * whose numbers grow in equal steps could miss all anchors. */
 static bool is_anchor(const struct store *s, uint32_t node) {
   return s->apart > 0 &&
          node % s->apart == (uint64_t)(node / s->apart * 0x9E3779B9u) * s->apart >> 32;
@@ -150,7 +151,7 @@ static struct cached *remember(struct store *s, uint32_t node, const uint8_t *ro
   return to;
 }
 
-/* The state of a node if it takes no event to find it, else NULL. */
+/* A node's state if it is cached, an anchor or initial; otherwise NULL. */
 static const struct cached *known(struct store *s, uint32_t node) {
   struct cached *to = place_of(s, node);
   if (to->node == node)
@@ -168,7 +169,7 @@ static const struct cached *known(struct store *s, uint32_t node) {
   return to;
 }
 
-/* Points a node at `to`, and returns where it pointed. */
+/* Sets a node's predecessor link to `to`, and returns the old link. */
 static uint32_t turn(const struct store *s, uint32_t node, uint32_t to) {
   struct tdtree_node *at = tdtree_at(s->tree, node);
   const uint32_t pred = at->pred;
@@ -177,9 +178,8 @@ static uint32_t turn(const struct store *s, uint32_t node, uint32_t to) {
 }
 
 /* The state of a node, valid until the next call. The links are reversed on the way up and
- * restored on the way down, so a path of any length takes no memory. An event that cannot be
- * fired again means that the model's code is wrong, and no answer is better than a wrong one.
- */
+ * restored on the way down, so a path of any length takes no memory. If an event cannot be
+ * fired again, the model's code is wrong, and aborting is better than a wrong answer. */
 static const struct cached *rebuild(struct store *s, uint32_t node) {
   uint8_t *row = place_at(s, s->places)->row;
   uint32_t below = TDTREE_NONE;
@@ -282,9 +282,10 @@ static uint32_t rebuilt_put(struct store_work *work, struct rows *rows, uint32_t
   return to;
 }
 
-/* ---- whole states ---- */
+/* ---- full states ---- */
 
-/* A place for a packed state of that many bytes, which vacant_add() can take back. */
+/* Allocates a slot for a packed state of this size, reusing a vacant one if possible. False if
+ * there is no space. */
 static bool take_place(struct store *s, uint32_t bytes, uint64_t *id) {
   if (vacant_take(&s->removed, bytes, id))
     return true;
@@ -344,7 +345,7 @@ bool rebuilt_release(struct tdtree *tree) {
   return s->removed.reuses;
 }
 
-/* ---- the rest ---- */
+/* ---- bits, statistics and checkpoints ---- */
 
 static uint64_t rebuilt_bits(const struct store_work *work, uint64_t ref) {
   return extra_get(&work->store->extra, ref);
@@ -373,7 +374,7 @@ static const char *rebuilt_check(struct store_work *work) {
   return index_check(&s->index);
 }
 
-/* The anchors and the refs that may be in use, by the number of nodes. */
+/* The numbers of anchors and of refs that may be in use with this many nodes. */
 static uint64_t n_anchors(const struct store *s, uint64_t nodes) {
   return s->apart == 0 || nodes == 0 ? 0 : (nodes - 1) / s->apart + 1;
 }

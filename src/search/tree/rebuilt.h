@@ -8,20 +8,21 @@
 
 #include "search/tree/tdtree.h"
 
-/* Takes the place of a store with STORE_REBUILDS in a search that forgets. */
+/* Replaces a store with STORE_REBUILDS in a search that forgets. */
 extern const struct store_kind rebuilt_store;
 
 /* Gives the store its tree, before any state is put or loaded. */
 void rebuilt_attach(struct tdtree *);
 
-/* Keeps the state of a node whole from now on, and returns its new ref. STORE_NONE, and nothing
- * has changed, if there is no room. */
+/* Stores a node's state in full and returns its new ref. Returns STORE_NONE, with nothing
+ * changed, if there is no space. */
 uint64_t rebuilt_keep(struct tdtree *, uint32_t node);
 
-/* Whether the tree and the order have used most of the memory that the whole states left. */
+/* True if the tree and the order have used most of the memory that the full states left
+ * free. */
 bool rebuilt_is_short(const struct tdtree *);
 
-/* Returns the memory of the whole states to the budget, once all of them are removed. False if
+/* Returns the memory of the full states to the budget, once all of them are removed. False if
  * the budget is exhausted. */
 bool rebuilt_release(struct tdtree *);
 

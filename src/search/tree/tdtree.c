@@ -1,26 +1,24 @@
-/* tdtree.c - the tree of open states and of those from which they were reached.
+/* tdtree.c - the tree of the open states and their ancestors.
  *
- * Figure 3 of Evangelista and Kristensen keeps two attributes with every stored state,
- * `pred` and `refs`. Here they are in nodes that only states of the tree have: a state
- * that leaves gives its node back, so the nodes are as many as the tree was large at its
- * peak, whatever is stored. A node also keeps the event that led to it, from which
- * reductions know how a state was discovered, and counterexamples how to get there.
+ * Figure 3 of Evangelista and Kristensen keeps two attributes with every stored state, `pred`
+ * and `refs`. Here they are in nodes, which only the states of the tree have. A state that
+ * leaves frees its node, so memory follows the peak size of the tree and not that of the store.
+ * A node also keeps the event that led to it, for reductions and for counterexamples.
  *
- * Invariants: refs of a node is the number of its children in the tree, plus one while
- * it is open (I4 of the paper); so a node with refs 0 has no open descendant and is not
- * needed (I3). Initial states are roots: there may be several, and then it is a forest.
+ * Invariants: a node's `refs` is the number of its children in the tree, plus one while it is
+ * open (I4 of the paper). So a node with refs 0 has no open descendant and is not needed (I3).
+ * Initial states are roots; with several, the tree is a forest.
  *
- * Nodes are given out group by group, in each from its first free one on, and a group is
- * taken up again when a quarter of it is free. So states found one after the other have
- * their nodes side by side, also when most nodes were used before; breadth-first, where
- * they will be asked for in the same order, half of the time went to waiting for nodes that
- * lay in the order in which others had been given back.
+ * Nodes are allocated group by group, lowest free node first, and a group is reused when a
+ * quarter of it is free. So states discovered in sequence have adjacent nodes, even when most
+ * nodes are recycled. Breadth-first search reads them in the same sequence, and with a plain
+ * free list would spend half of its time on cache misses.
  *
- * Keeping the states of all nodes is enough to end: a search that went round a cycle for
- * ever would generate each state of it from the one before, so that all of them were in
- * the tree and stored, and the last edge of the cycle would find its target. Two kinds
- * of states may go even so, and their nodes stay without a state: those of chains
- * (docs/methods/caching.md), and those that the sweep-line has passed.
+ * Keeping the states of all nodes ensures termination. A search that went around a cycle
+ * forever would generate each of its states from the previous one, so all would be in the tree
+ * and stored, and the cycle's last edge would find its target. Two kinds of states may still be
+ * deleted while their nodes stay: those of chains (docs/methods/caching.md), and those that the
+ * sweep-line has passed.
  */
 #include "search/tree/tdtree.h"
 
@@ -29,7 +27,7 @@
 #include "store/room/save.h"
 
 enum {
-  ENOUGH = 16 /* of them, free, make it worth taking up: at most a quarter is idle */
+  ENOUGH = 16 /* free nodes that make a group reusable, so at most a quarter is idle */
 };
 
 bool tdtree_open(struct tdtree *tree, const struct ts_shape *shape,
@@ -79,7 +77,7 @@ static void list_group(struct tdtree *tree, struct tdtree_group *group, uint32_t
     tree->last = first;
 }
 
-/* No more nodes can be made: from now on a group is given out for one free node. */
+/* Called when no new group can be made: from now on, one free node makes a group reusable. */
 static void list_all(struct tdtree *tree) {
   if (tree->enough == 1)
     return;
@@ -91,7 +89,7 @@ static void list_all(struct tdtree *tree) {
   }
 }
 
-/* Room to say where one more group is. */
+/* Ensures that group_base can hold one more group. */
 static bool make_place(struct tdtree *tree) {
   if (tree->made / TDTREE_GROUP < tree->place_room)
     return true;
@@ -115,7 +113,7 @@ static bool make_group(struct tdtree *tree) {
   return true;
 }
 
-/* The group in hand has no free node: takes up the next one. */
+/* Moves on from the exhausted current group. False if memory ran out. */
 static bool next_group(struct tdtree *tree) {
   if (tree->group != NULL)
     tree->group->listed = false;
@@ -143,7 +141,7 @@ static uint32_t take_node(struct tdtree *tree) {
   struct tdtree_group *group = tree->group;
   group->free &= group->free - 1;
   group->n_free--;
-  prefetch_write(tdtree_at(tree, node) + 4); /* likely one of the next */
+  prefetch_write(tdtree_at(tree, node) + 4); /* probably one of the next to be allocated */
   return node;
 }
 
@@ -187,8 +185,8 @@ static void give_back(struct tdtree *tree, uint32_t node) {
     list_group(tree, group, node - place);
 }
 
-/* A reference to a node less; true: it was the last. What will be needed next if it
- * leaves is on its way then. */
+/* Drops a reference to a node. If it was the last one, prefetches the parent and returns
+ * true. */
 static inline bool unref(const struct tdtree *tree, uint32_t node) {
   struct tdtree_node *at = tdtree_at(tree, node);
   if (--at->refs > 0)
@@ -198,8 +196,8 @@ static inline bool unref(const struct tdtree *tree, uint32_t node) {
   return true;
 }
 
-/* These nodes leave, and then those that they came from if nothing else did. They
- * go generation by generation, so that memory is waited for once for many of them. */
+/* Removes these nodes, and then the ancestors that lose their last reference. It proceeds
+ * generation by generation, so that cache misses overlap. Overwrites `node`. */
 static bool leave(struct tdtree *tree, uint32_t *node, uint32_t n) {
   bool fine = true;
   for (uint32_t left = n; left > 0; left = n) {
@@ -268,7 +266,7 @@ uint64_t tdtree_path(const struct tdtree *tree, uint32_t node, struct ts_event *
   return n;
 }
 
-/* Groups are copied as they are, with their nodes; where each of them is, is found out anew. */
+/* Groups are saved verbatim, with their nodes; their addresses are recomputed on loading. */
 bool tdtree_pass(struct tdtree *tree, struct sink *sink) {
   uint32_t made = tree->made, has_group = tree->group != NULL;
   sink_section(sink, "tree");
@@ -295,8 +293,7 @@ bool tdtree_pass(struct tdtree *tree, struct sink *sink) {
   return sink_is_fine(sink);
 }
 
-/* The number of nodes given out, found by looking at each group, or TDTREE_NONE if a group
- * is broken. */
+/* Counts the nodes in use from the group headers. TDTREE_NONE if a header is inconsistent. */
 static uint64_t count_nodes(const struct tdtree *tree) {
   uint64_t n = 0;
   for (uint32_t first = 0; first < tree->made; first += TDTREE_GROUP) {

@@ -1,16 +1,17 @@
-/* unfired.c - events that a reduction leaves out are taken off the counters of their targets.
+/* unfired.c - subtracts the events that a reduction skips from the pseudo-root counters of
+ * their targets.
  *
- * Going backward counts all events that lead to a state. Which of them will be left out is not
- * known then, but it is when the state that they lead from is expanded. So their targets are
- * made then, and looked up. Nothing is stored or checked for them. An event is taken off if its
- * target is stored, or is among the rows that the order has gathered and is stored with them.
- * Any other one stays counted, which only keeps a state.
+ * A counter starts as the number of all events into its state. Which of them will be skipped is
+ * known only when their source is expanded, so their targets are computed and looked up then,
+ * but neither stored nor checked. An event is subtracted if its target is stored, or is among
+ * the rows that the order has gathered for insertion. Any other event stays counted, which only
+ * keeps a state longer.
  *
- * A state is expanded once, so each event is taken off once at most: as fired, or as one that
- * never will be. A counter is thus never less than the events still to come, and no state is
- * visited twice (docs/methods/pseudo-root.md).
+ * A state is expanded once, so each event is subtracted at most once, as fired or as skipped. A
+ * counter is thus never below the number of events still to come, and no state is visited twice
+ * (docs/methods/pseudo-root.md).
  *
- * Nothing here is saved: an order that gathers rows has none when a checkpoint is written.
+ * Nothing here is saved, because no rows are gathered when a checkpoint is written.
  */
 #include "search/tree/unfired.h"
 
@@ -18,20 +19,21 @@
 
 #include "base/bits.h"
 
-enum { GATHERED = 256 }; /* rows among which a target is looked for */
+enum { GATHERED = 256 }; /* the most gathered rows that are searched for a target */
 
 struct unfired {
   struct rows rows;
-  uint32_t owed[GATHERED]; /* by gathered row: events to its state that were left out */
+  uint32_t owed[GATHERED]; /* [gathered row]: skipped events to its state */
   uint32_t words;
-  uint64_t fired[]; /* actions that are not left out */
+  uint64_t fired[]; /* bit set of the actions that were not skipped */
 };
 
 static size_t size_of(uint32_t words) {
   return sizeof(struct unfired) + words * sizeof(uint64_t);
 }
 
-/* Of a state that is taken up again a choice holds no longer: what was left out may come. */
+/* True if skipped events stay skipped. An order that fires a state again discards the
+ * reduction's choice, and may then fire them. */
 static bool is_final(const struct worker *w, const struct reduction_kind *kind) {
   return !(kind->traits & REDUCTION_CHOOSES) || !(w->order->traits & FRONTIER_PUTS_BACK);
 }
@@ -60,7 +62,8 @@ void unfired_close(struct tree *tree) {
   budget_free(budget, BUDGET_OTHER, u, size_of(u->words));
 }
 
-/* Sets u->fired; false if that is all actions. What was chosen is fired in one part. */
+/* Sets u->fired; returns false if no action was skipped. A reduced set is always fired in one
+ * batch. */
 static bool note_fired(struct unfired *u, const struct worker *w, const struct open *open,
                        uint32_t from) {
   const struct ts_batch *batch = &open->into->batch;
@@ -79,8 +82,8 @@ static bool note_fired(struct unfired *u, const struct worker *w, const struct o
   return any != 0;
 }
 
-/* The target in row i is not stored. The first n gathered rows are of states that were fired
- * before, and all will be put. */
+/* The target in row i is not stored. If it is among the first n gathered rows, which will all
+ * be inserted, the subtraction is deferred until then. */
 static void owe(struct unfired *u, uint32_t i, const struct rows *gathered, uint32_t n) {
   const uint32_t length = u->rows.batch.edge[i].length;
   for (uint32_t k = 0; k < n && k < GATHERED; k++)

@@ -1,19 +1,20 @@
-/* unfired.h - events that a reduction leaves out are taken off the counters of their targets.
- * Private to this folder. See unfired.c.
- */
+/* unfired.h - subtracts the events that a reduction skips from the pseudo-root counters of
+ * their targets. Private to this folder. See unfired.c. */
 #ifndef CAIRN_SEARCH_TREE_UNFIRED_H
 #define CAIRN_SEARCH_TREE_UNFIRED_H
 
 #include "search/tree/tree.h"
 
-/* Sets tree->unfired, if there is none yet and the search has a use for it. False if the budget
- * is exhausted; it can be closed then, too. */
+/* Sets tree->unfired if the search needs it and has none yet. False if the budget is exhausted;
+ * unfired_close() works even then. */
 bool unfired_open(struct tree *);
 void unfired_close(struct tree *);
 
-/* Rows from `from` on are the last that are fired of a state, which is not closed yet. */
+/* Subtracts the skipped events of a state that is not closed yet. Its last fired rows start at
+ * `from`. */
 void unfired_take_off(struct tree *, const struct open *, uint32_t from);
-/* Rows [from, to) were put, and the new states among them have their counters. */
+/* Subtracts the events that were deferred until rows [from, to) were inserted and had
+ * counters. */
 void unfired_settle(struct tree *, const struct rows *, uint32_t from, uint32_t to);
 
 #endif

@@ -1,13 +1,14 @@
-/* when.c - whether there is a tree of open states, and since when.
+/* when.c - decides whether a search has a tree of open states, and from when.
  *
- * From the start where a method needs it; later in the search where it may wait (late.c).
+ * The tree exists from the start if a method needs it, and is otherwise built in mid-search
+ * (late.c, graft.c).
  */
 #include "search/tree/inside.h"
 
 #include "search/tree/rebuilt.h"
 
-/* What is forgotten once is forgotten otherwise where memory is short, and that needs a tree:
- * from the beginning, or made then. */
+/* True if a FORGET_ONCE method needs a tree from the start: it falls back to eviction when
+ * memory runs low, and the tree cannot be grafted then. */
 static bool may_run_short(const struct worker *w) {
   const struct search_options *options = w->search->options;
   return tree_forgets_once(w) && (options->forget.kind->traits & FORGET_DROPS) &&
@@ -16,7 +17,7 @@ static bool may_run_short(const struct worker *w) {
           !(w->order->traits & FRONTIER_NUMBERED));
 }
 
-/* Whatever is forgotten. */
+/* True if nodes are needed even with a FORGET_ONCE method, or with no forgetting at all. */
 static bool needs_nodes(const struct worker *w) {
   const struct search_options *options = w->search->options;
   return (w->order->traits & FRONTIER_TREE) || may_run_short(w) ||
