@@ -1,18 +1,19 @@
-/* derive.c - a measure of progress taken from the model itself.
+/* derive.c - derives a progress measure for the sweep-line from the model.
  *
- * Evangelista and Kristensen ("Search-order independent state caching", section 5.2) take
- * components of the state for progress: at level 0 only such as never fall; the higher
- * the level, the more are added, and the more of the events may lead back: 1, 2, 5, 10,
- * 20 % of them. They know the whole state space. Here a pilot run comes first, which looks at
- * all events of some ten thousand states: it dives from state to new state as long as
- * there is one, and then again from any of those left aside on the way. So it goes deep and
- * wide, and no state counts twice. (Walks stay where they began, or go round in a cycle
- * that they cannot leave, and count it again and again.) For every slot it is kept
- * whether the event makes it rise or fall; then the slot is added, rising or falling,
- * that decides most events for each that it decides wrongly, until none fits any more.
+ * Evangelista and Kristensen ("Search-order independent state caching", section 5.2) use
+ * components of the state as progress. Level 0 takes only monotonic ones; levels 1 to 5 add
+ * more, as long as at most 1, 2, 5, 10 or 20 % of the events regress. The paper knows the whole
+ * state space. Here a pilot search samples about 30,000 events: it dives through new states
+ * until it is stuck, and then restarts from a random state that it passed over. So it goes both
+ * deep and wide, and counts no state twice. Random walks would stay near their start, or get
+ * trapped in a cycle and count it repeatedly.
  *
- * The estimate may be wrong. That costs persistent states and rounds, and no more: the
- * sweep-line is right for any measure.
+ * For each event and slot, the pilot records whether the value rises or falls. Slots are then
+ * added greedily, ascending or descending, by the best ratio of progress to regress among the
+ * events that earlier slots leave unchanged, until no more fit.
+ *
+ * A poor estimate only costs persistent states and rounds; the sweep-line is correct for any
+ * measure.
  */
 #include "search/measure/derive.h"
 
@@ -33,13 +34,13 @@ struct pilot {
   struct hash *hash;
   uint64_t *seen; /* hashes of the states that were reached */
   uint8_t *row;
-  uint8_t *aside;   /* states to dive from, each in a stride */
+  uint8_t *aside;   /* states to dive from later, one per stride */
   uint32_t *length; /* of each */
   uint32_t n_aside, room_aside;
-  struct range *range; /* of each slot, the values seen */
-  int8_t *rises;       /* of each edge, of each slot: 1, 0, -1 */
+  struct range *range; /* [slot]: the values seen */
+  int8_t *rises;       /* [edge][slot]: the sign of the change */
   uint8_t *decided;
-  uint8_t *taken; /* of each slot */
+  uint8_t *taken; /* [slot]: it was already chosen */
   uint32_t n_slots, n, room;
   size_t bytes;
   uint64_t random;
@@ -85,8 +86,8 @@ static void pilot_close(struct pilot *p) {
     hash_close(p->hash);
 }
 
-/* Marsaglia, "Xorshift RNGs", 2003. Not that of base/bits.h: which measure is derived depends
- * on the numbers, and docs/benchmarks/forgetting.md was measured with these. */
+/* Marsaglia, "Xorshift RNGs", 2003. The derived measure depends on the sequence, and
+ * docs/benchmarks/forgetting.md was measured with this generator, not that of base/bits.h. */
 static uint32_t draw(struct pilot *p, uint32_t n) {
   p->random ^= p->random << 13;
   p->random ^= p->random >> 7;
@@ -94,6 +95,7 @@ static uint32_t draw(struct pilot *p, uint32_t n) {
   return (uint32_t)((p->random >> 32) * n >> 32);
 }
 
+/* Records how an edge changes each slot. */
 static void note(struct pilot *p, const uint8_t *from, const uint8_t *to) {
   int8_t *rises = p->rises + (size_t)p->n * p->n_slots;
   for (uint32_t i = 0; i < p->n_slots; i++) {
@@ -107,8 +109,8 @@ static void note(struct pilot *p, const uint8_t *from, const uint8_t *to) {
   p->n++;
 }
 
-/* The table is never full: there are no more states than edges that are noted, and initial
- * ones. */
+/* Adds a state to `seen`; true if it is new. The table never fills, because it holds at most
+ * one state per recorded edge, plus the initial ones. */
 static bool is_first(struct pilot *p, const uint8_t *row, uint32_t length) {
   uint64_t hash = hash_finish(hash_raw(p->hash, row, length)) | 1, at = hash >> 32;
   while (p->seen[at % SEEN] != 0 && p->seen[at % SEEN] != hash)
@@ -118,7 +120,7 @@ static bool is_first(struct pilot *p, const uint8_t *row, uint32_t length) {
   return first;
 }
 
-/* For a later dive; where there is no room, in the place of any. */
+/* Keeps a state for a later dive. If the pool is full, it replaces a random one. */
 static void put_aside(struct pilot *p, const uint8_t *row, uint32_t length) {
   uint32_t stride = ts_stride(p->ts->shape);
   uint32_t at = p->n_aside < p->room_aside ? p->n_aside++ : draw(p, p->n_aside);
@@ -135,7 +137,8 @@ static uint32_t take(struct pilot *p, uint32_t at) {
   return length;
 }
 
-/* From the state in `row` to a new one as long as there is one; false: memory ran out. */
+/* Follows random new successors from the state in p->row until there is none. False if memory
+ * ran out. */
 static bool dive(struct pilot *p, uint32_t length) {
   const struct ts_code *code = ts_code(p->ts);
   while (p->n < p->room) {
@@ -176,7 +179,7 @@ static bool run_pilot(struct pilot *p) {
   return true;
 }
 
-/* What a slot would decide among the edges that are not decided yet. */
+/* How many of the edges that no earlier slot changes would progress and regress by a slot. */
 struct effect {
   uint32_t forward, back;
 };
@@ -191,14 +194,15 @@ static struct effect effect_of(const struct pilot *p, uint32_t slot, bool falls)
   return falls ? (struct effect){effect.back, effect.forward} : effect;
 }
 
-/* Fewer events back for each one forward; then more forward. */
+/* Prefers fewer regress edges per progress edge, and then more progress edges. */
 static bool is_better(struct effect a, struct effect b) {
   uint64_t left = (uint64_t)a.back * (b.forward + 1),
            right = (uint64_t)b.back * (a.forward + 1);
   return left < right || (left == right && a.forward > b.forward);
 }
 
-/* The best slot that leads back on at most `most` edges; false: there is none. */
+/* Finds the best slot and direction with at most `most` regress edges. False if there is
+ * none. */
 static bool choose(const struct pilot *p, uint32_t most, uint32_t *slot, bool *falls) {
   struct effect best = {0, 0};
   bool any = false;
@@ -223,8 +227,8 @@ static void decide(struct pilot *p, uint32_t slot) {
     p->decided[i] |= p->rises[(size_t)i * p->n_slots + slot] != 0;
 }
 
-/* Values beyond those seen by half as much again are told apart, not those farther off:
- * with the whole range of every slot few would fit together. */
+/* Adds a slot with its observed range, widened by half on each side. With their full ranges,
+ * few slots would fit in 64 bits. */
 static bool add_slot(const struct pilot *p, struct measure *measure, uint32_t slot,
                      bool falls) {
   const struct range *range = &p->range[slot];

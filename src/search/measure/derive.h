@@ -1,4 +1,4 @@
-/* derive.h - a measure of progress taken from the model itself. */
+/* derive.h - derives a progress measure for the sweep-line from the model. */
 #ifndef CAIRN_SEARCH_MEASURE_DERIVE_H
 #define CAIRN_SEARCH_MEASURE_DERIVE_H
 
@@ -6,8 +6,8 @@
 
 #include "base/budget.h"
 
-/* Adds slots to an empty measure, level 0 to 5: the higher, the more of them, and the
- * more events that lead back. False if the budget is exhausted. */
+/* Adds slots to an empty measure. A higher `level`, 0 to 5, adds more slots and allows more
+ * regress events. False if the budget is exhausted. */
 bool derive_progress(struct measure *, uint32_t level, struct budget *);
 
 #endif

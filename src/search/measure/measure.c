@@ -1,4 +1,4 @@
-/* measure.c - the value of a state: some of its values as one number. */
+/* measure.c - builds measures and evaluates them on states. See measure.h. */
 #include "search/measure/measure.h"
 
 static uint8_t bits_for(uint64_t most) {

@@ -1,9 +1,7 @@
-/* measure.h - the value of a state: some of its values as one number.
+/* measure.h - maps a state to a 64-bit key, for best-first search and the sweep-line.
  *
- * For orders that expand the least first, and for the sweep-line, which goes by
- * progress. A measure is a list of parts, each an expression of the user's or a slot;
- * the first that differs decides, so the parts follow each other in 64 bits, the
- * first one highest.
+ * A measure is a list of parts, each a user's expression or a slot, compared lexicographically.
+ * The parts are packed into 64 bits with the first one highest, so keys compare as numbers.
  */
 #ifndef CAIRN_SEARCH_MEASURE_MEASURE_H
 #define CAIRN_SEARCH_MEASURE_MEASURE_H
@@ -13,27 +11,28 @@
 #define MEASURE_PARTS 64u
 
 struct measure_part {
-  uint32_t expression; /* index into shape->measure, or TS_NONE: */
-  uint32_t slot;       /* then this slot */
-  int64_t least;       /* of its values */
-  uint8_t bits;        /* that value - least needs */
+  uint32_t expression; /* index into shape->measure, or TS_NONE for a slot */
+  uint32_t slot;       /* used if there is no expression */
+  int64_t least;       /* the lowest value */
+  uint8_t bits;        /* the width of value - least */
   bool falls;          /* larger values come first */
 };
 
 struct measure {
   const struct ts *ts;
-  uint32_t n, bits; /* bits of all parts */
+  uint32_t n, bits; /* bits: the total width of the parts */
   struct measure_part part[MEASURE_PARTS];
 };
 
-/* Adds the shape's expression `which`, or a slot. False if they no longer fit 64 bits. */
+/* Appends the shape's expression `which`, or a slot. False if the parts would exceed 64
+ * bits. */
 bool measure_add_expression(struct measure *, uint32_t which);
 bool measure_add_slot(struct measure *, uint32_t slot, bool falls);
-/* The same, in fewer bits: values beyond these are taken for the nearer one. */
+/* Appends a slot whose values are clamped to [least, most], which takes fewer bits. */
 bool measure_add_range(struct measure *, uint32_t slot, bool falls, int64_t least,
                        int64_t most);
 
-/* Of a state; comparing two gives the order of the two. */
+/* The key of a state. */
 uint64_t measure_of(const struct measure *, const uint8_t *state, uint32_t length);
 
 #endif
