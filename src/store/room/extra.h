@@ -1,7 +1,6 @@
-/* extra.h - some bits for each state, by number, that a store keeps without knowing what they
- * mean.
+/* extra.h - the opaque bits that a store keeps for the search, in an array indexed by id.
  *
- * Whole bytes per state, in an array that exists only if there are such bits.
+ * Each state takes whole bytes. No memory is allocated if the search wants no bits.
  */
 #ifndef CAIRN_STORE_ROOM_EXTRA_H
 #define CAIRN_STORE_ROOM_EXTRA_H
@@ -16,7 +15,7 @@ struct extra {
   uint32_t bits; /* per state, at most 64 */
 };
 
-/* Takes no memory. */
+/* Allocates nothing. */
 static inline void extra_init(struct extra *e, struct budget *budget, uint32_t bits) {
   e->bits = bits;
   segments_init(&e->segments, budget, BUDGET_STORE, (bits + 7) / 8 + (bits == 0), 1024);
@@ -26,13 +25,14 @@ static inline void extra_free(struct extra *e) {
   segments_free(&e->segments);
 }
 
-/* Room for the bits of this state, which are zero if it is new; false if memory ran out. */
+/* Allocates the bits of a state, which start as zero. False if memory ran out. */
 static inline bool extra_make(struct extra *e, uint64_t id) {
   return e->bits == 0 || segments_make(&e->segments, id) != NULL;
 }
 
-/* Counters take one byte or two. A copy whose length is not known here is a call, and what it
- * wrote is read slowly: that was a tenth of a search with pseudo-root. */
+/* One and two bytes, the sizes of counters, are special cases here and in extra_set(). A
+ * memcpy() of variable length is a call whose result is slow to read back, which would cost a
+ * tenth of a pseudo-root search. */
 static inline uint64_t extra_get(const struct extra *e, uint64_t id) {
   if (e->bits == 0)
     return 0;
@@ -40,7 +40,7 @@ static inline uint64_t extra_get(const struct extra *e, uint64_t id) {
   if (e->bits <= 16)
     return e->bits <= 8 ? at[0] : at[0] | (uint64_t)at[1] << 8;
   uint64_t bits;
-  memcpy(&bits, at, sizeof bits); /* SEGMENTS_BEHIND */
+  memcpy(&bits, at, sizeof bits); /* may read into SEGMENTS_SLACK */
   return bits & UINT64_MAX >> (64 - e->bits);
 }
 
@@ -57,7 +57,7 @@ static inline void extra_set(struct extra *e, uint64_t id, uint64_t bits) {
     memcpy(at, &bits, e->segments.item);
 }
 
-/* Bytes taken from the budget, and those of n states. */
+/* Bytes taken from the budget. extra_used() gives those that n states occupy. */
 static inline uint64_t extra_reserved(const struct extra *e) {
   return e->segments.reserved;
 }
@@ -66,7 +66,7 @@ static inline uint64_t extra_used(const struct extra *e, uint64_t n) {
   return e->bits > 0 ? n * e->segments.item : 0;
 }
 
-/* The bits of n states. See save.h. */
+/* Saves the bits of the first n states; see save.h. */
 static inline void extra_save(const struct extra *e, struct sink *sink, uint64_t n) {
   sink_same(sink, e->bits, "has other bits for each state");
   segments_save(&e->segments, sink, e->bits > 0 ? n : 0);

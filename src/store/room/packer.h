@@ -1,7 +1,7 @@
-/* packer.h - rows packed by a worker, those that are long from the state they were reached
- * from.
+/* packer.h - packs rows for one worker of a store.
  *
- * The states are vectors by number, which stay where they are; see ts/patch.h.
+ * A long row is packed by patching the packed form of its parent (ts/patch.h), which is found
+ * by its id among the stored vectors. This relies on vectors never moving.
  */
 #ifndef CAIRN_STORE_ROOM_PACKER_H
 #define CAIRN_STORE_ROOM_PACKER_H
@@ -13,11 +13,11 @@
 
 struct packer {
   const struct vectors *vectors;
-  struct patch *patch; /* NULL: rows are packed whole */
-  uint64_t from;       /* the number of the state that it packs from, UINT64_MAX: none */
+  struct patch *patch; /* NULL: rows are packed from scratch */
+  uint64_t from;       /* id of the parent that `patch` is set up for; UINT64_MAX: none */
 };
 
-/* shape NULL: rows are always packed whole. False if the budget is exhausted. */
+/* If `shape` is NULL, rows are never patched. False if the budget is exhausted. */
 static inline bool packer_open(struct packer *p, const struct vectors *vectors,
                                const struct ts_shape *shape, struct budget *budget) {
   *p = (struct packer){.vectors = vectors, .from = UINT64_MAX};
@@ -27,7 +27,7 @@ static inline bool packer_open(struct packer *p, const struct vectors *vectors,
   return p->patch != NULL;
 }
 
-/* What it takes of BUDGET_STORE. */
+/* The bytes that a packer takes from BUDGET_STORE. */
 static inline size_t packer_bytes(const struct pack *pack, const struct ts_shape *shape) {
   return shape == NULL ? 0 : patch_bytes(pack);
 }
@@ -36,7 +36,7 @@ static inline void packer_close(struct packer *p) {
   patch_close(p->patch);
 }
 
-/* A row whose parent is not known is packed whole. */
+/* Packs row i by patching its parent, or from scratch if the parent is unknown. */
 static inline uint32_t packer_patch(struct packer *p, const struct rows *rows, uint32_t i,
                                     uint8_t *packed) {
   const struct ts_edge *edge = &rows->batch.edge[i];
@@ -49,7 +49,7 @@ static inline uint32_t packer_patch(struct packer *p, const struct rows *rows, u
   return patch_row(p->patch, rows_at(rows, i), edge, packed);
 }
 
-/* Row i; returns its bytes. As pack_row(). */
+/* Packs row i as pack_row() does, and returns its packed size. */
 static inline uint32_t packer_row(struct packer *p, const struct rows *rows, uint32_t i,
                                   uint8_t *packed) {
   return __builtin_expect(p->patch != NULL, 0)
@@ -57,7 +57,7 @@ static inline uint32_t packer_row(struct packer *p, const struct rows *rows, uin
              : pack_row(p->vectors->pack, rows_at(rows, i), rows->batch.edge[i].length, packed);
 }
 
-/* Rows [from, to); as pack_rows(). */
+/* Packs rows [from, to) as pack_rows() does. */
 static inline void packer_rows(struct packer *p, const struct rows *rows, uint32_t from,
                                uint32_t to, uint8_t *packed, uint32_t *bytes) {
   if (p->patch == NULL) {

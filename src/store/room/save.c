@@ -1,4 +1,4 @@
-/* save.c - arrays, segments, packed states and vacant places in a file. See save.h. */
+/* save.c - saves and loads arrays, segments, packed states and vacant entries. See save.h. */
 #include "store/room/save.h"
 
 #include "base/array.h"

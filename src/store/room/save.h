@@ -1,8 +1,9 @@
-/* save.h - what the parts of a store write of themselves, and read again.
+/* save.h - saving and loading the building blocks of stores.
  *
  * Each X_save(x, sink) has an X_load(x, sink) for an x that was just opened with the same
- * config; that is false if memory ran out or the sink refused. Tables are copied as they are,
- * so that the loaded store answers, grows and names states exactly as the saved one would.
+ * config. Loading returns false if memory ran out or the file was refused. Tables are copied
+ * verbatim, so that the loaded store answers, grows and assigns refs exactly as the saved one
+ * would.
  */
 #ifndef CAIRN_STORE_ROOM_SAVE_H
 #define CAIRN_STORE_ROOM_SAVE_H
@@ -13,28 +14,28 @@
 
 #include "base/sink.h"
 
-/* No count in a file is larger, so that sizes cannot overflow. */
+/* The limit on counts in a file, so that sizes computed from them cannot overflow. */
 #define SAVE_MOST (UINT64_C(1) << 48)
 
-/* An array (array.h) of `capacity` items with the first n of them in use. Loaded in place of
- * *array of *capacity items. */
+/* Saves the capacity and the first n items of an array (base/array.h). Loading resizes *array
+ * to the saved capacity. */
 void array_save(struct sink *, const void *array, uint64_t capacity, uint64_t n, uint32_t item);
 bool array_load(struct sink *, struct budget *, enum budget_purpose, void **array,
                 uint64_t *capacity, uint64_t n, uint32_t item);
 
-/* The items before number n; segments that were never made, or released, stay so. */
+/* Saves the first n items. Segments that are not allocated stay so after loading. */
 void segments_save(const struct segments *, struct sink *, uint64_t n);
 bool segments_load(struct segments *, struct sink *, uint64_t n);
 
 void vectors_save(const struct vectors *, struct sink *);
 bool vectors_load(struct vectors *, struct sink *);
 
-/* Of vectors that were saved or loaded before. */
+/* The vectors that it refers to must have been saved or loaded first. */
 void vacant_save(const struct vacant *, struct sink *);
 bool vacant_load(struct vacant *, struct sink *);
 
-/* Saves how many items there are and the items, or loads them into an array that is empty.
- * False if memory ran out or the sink refused. */
+/* Saves the number of items and the items, or loads them into an empty array. False if memory
+ * ran out or the sink failed. */
 bool array_pass(struct sink *, struct budget *, enum budget_purpose, void **array,
                 uint64_t *capacity, uint64_t *n, uint32_t item);
 

@@ -1,15 +1,15 @@
-/* segments.c - where segments come from.
+/* segments.c - allocates and frees segments.
  *
- * Small ones from the heap, so that a small store takes few pages; larger ones
- * are mappings of their own, on huge pages from BUDGET_HUGE bytes on. (A huge
- * mapping is rounded up to ordinary pages only, so its size wastes nothing.)
+ * Small segments come from the heap, so that a small store takes few pages. Larger ones are
+ * separate mappings, on huge pages from BUDGET_HUGE bytes on. Even those are rounded up only to
+ * ordinary pages, so their size wastes nothing.
  */
 #include "store/room/segments.h"
 
 #include "base/bits.h"
 
 #define SEGMENTS_PAGE 4096u
-#define SEGMENTS_MAP  (64 * SEGMENTS_PAGE) /* bytes from which on a mapping is used */
+#define SEGMENTS_MAP  (64 * SEGMENTS_PAGE) /* segments of this size or more are mapped */
 
 void segments_init(struct segments *s, struct budget *budget, enum budget_purpose purpose,
                    uint32_t item, uint64_t least) {

@@ -1,11 +1,11 @@
-/* segments.h - an array of small items that grows and never moves.
+/* segments.h - a growing array whose items never move.
  *
- * Item i is in one of many segments. Their sizes follow the array's: the items
- * from 2^k to 2^(k+1) - 1 (counted from the first segments' 2^shift) are cut into
- * 8 segments, so at most an eighth of the memory is not yet in use, and a
- * segment's number follows from the leading bits of i. Segments are made in any
- * order, as they are needed, and are zero at first. SEGMENTS_BEHIND bytes after
- * an item may be read and written too, for the sake of whole words.
+ * The items are spread over separately allocated segments, which get larger as the array does.
+ * With n = i + 2^shift for item i, each range 2^k <= n < 2^(k+1) is divided into 16 equal
+ * segments. So at most about a sixteenth of the memory is unused, and the segment follows from
+ * the leading bits of n. Segments are allocated on demand, in any order, and start as zeros.
+ * SEGMENTS_SLACK bytes after an item may be read and written too, which allows whole-word
+ * accesses.
  */
 #ifndef CAIRN_STORE_ROOM_SEGMENTS_H
 #define CAIRN_STORE_ROOM_SEGMENTS_H
@@ -20,38 +20,39 @@ struct segments {
   struct budget *budget;
   enum budget_purpose purpose;
   uint32_t item;  /* bytes */
-  uint32_t shift; /* log2 of the items in the first segments */
-  uint64_t first; /* 2^shift, */
-  uint32_t bias;  /* and what it takes from the number of a segment */
+  uint32_t shift; /* log2 of the number of items in the first 16 segments together */
+  uint64_t first; /* 2^shift */
+  uint32_t bias;  /* subtracted so that segments are numbered from 0 */
+  /* Bytes taken from the budget. */
   uint64_t reserved;
-  uint8_t *base[SEGMENTS_MAX]; /* NULL: not made yet */
+  uint8_t *base[SEGMENTS_MAX]; /* NULL: not allocated */
 };
 
 struct segments_place {
   uint32_t segment;
-  uint64_t offset, items; /* in the segment */
+  uint64_t offset, items; /* the item's index in the segment, and the segment's length */
 };
 
-/* Takes no memory. A segment has at least `least` bytes. */
+/* Allocates nothing. Each segment will have at least `min_bytes` bytes. */
 void segments_init(struct segments *, struct budget *, enum budget_purpose, uint32_t item,
                    uint64_t least);
 void segments_free(struct segments *);
 
-/* Frees the segments in front of that of item i. */
+/* Frees the segments before the one that holds item i. */
 void segments_release(struct segments *, uint64_t i);
 
-/* Makes the segment of item i if need be; NULL if memory ran out. */
+/* The address of item i, whose segment is allocated if necessary. NULL if memory ran out. */
 uint8_t *segments_make(struct segments *, uint64_t i);
 
 static inline struct segments_place segments_place(const struct segments *s, uint64_t i) {
   uint64_t n = i + s->first;
   uint32_t cut = (63u ^ (uint32_t)__builtin_clzll(n)) - SEGMENTS_PARTS;
-  uint64_t part = n >> cut; /* with the leading one */
+  uint64_t part = n >> cut; /* the leading one and the next four bits */
   return (struct segments_place){(uint32_t)part + (cut << SEGMENTS_PARTS) - s->bias,
                                  n - (part << cut), UINT64_C(1) << cut};
 }
 
-/* Item i of a segment that exists. */
+/* The address of item i, whose segment must exist. */
 static inline uint8_t *segments_at(const struct segments *s, uint64_t i) {
   struct segments_place place = segments_place(s, i);
   return s->base[place.segment] + place.offset * s->item;

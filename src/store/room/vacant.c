@@ -1,10 +1,9 @@
-/* vacant.c - places of removed states, to be used again.
+/* vacant.c - finds vacant entries for reuse.
  *
- * A bit per state marks the removed ones. Where all places are equally large, the first one is
- * taken: a bit per word says whether it has any, and so on, so that few words are looked at
- * wherever it is, although states are removed here and there between. Where
- * lengths vary, places are rounded up to 16 bytes; those of one size are a list, whose
- * links are in the places themselves.
+ * A bitmap marks the removed states. If all entries have the same size, the lowest vacant one
+ * is reused; summary bitmaps find it in a few steps however scattered the removals are. If
+ * sizes vary, entries are rounded up to 16 bytes, and each size has a free list that is linked
+ * through the entries themselves.
  */
 #include "store/room/vacant.h"
 
@@ -101,7 +100,7 @@ bool vacant_add(struct vacant *v, uint64_t id) {
   return true;
 }
 
-/* The first removed state, of which there is one. */
+/* The lowest vacant id. There must be one. */
 static uint64_t first(const struct vacant *v) {
   uint64_t i = 0;
   const uint32_t last = v->levels - 1;

@@ -1,7 +1,7 @@
-/* vacant.h - places of removed states, to be used again.
+/* vacant.h - tracks the entries of removed states in a `struct vectors`, and reuses them.
  *
- * For stores that number their states and are to stay as small as the most states that
- * they had at a time.
+ * With reuse, a store that numbers its states needs only as many entries as its peak number of
+ * states.
  */
 #ifndef CAIRN_STORE_ROOM_VACANT_H
 #define CAIRN_STORE_ROOM_VACANT_H
@@ -14,25 +14,24 @@ enum { VACANT_LEVELS = 3 };
 struct vacant {
   struct budget *budget;
   struct vectors *vectors;
-  /* A word per 64 states: bit set, it is removed. Where the first one is to be found, there is
-   * one per 64 of these words, too: bit set, it has any; and so on. */
+  /* Level 0: a bit per state, set if it is removed. If vectors of fixed size are reused, each
+   * higher level has a bit per word of the level below, set if that word is not zero. */
   struct segments marks;
-  struct segments *above;                /* the others; or NULL */
-  struct segments *level[VACANT_LEVELS]; /* all, from `marks` on */
+  struct segments *above;                /* the higher levels, or NULL */
+  struct segments *level[VACANT_LEVELS]; /* all levels, starting with `marks` */
   uint32_t levels;
-  uint64_t top; /* words of the last level, at most */
-  uint64_t n;   /* of them */
+  uint64_t top; /* words of the highest level from this one on are zero */
+  uint64_t n;   /* vacant entries */
   bool reuses;
-  uint64_t *head; /* where lengths vary: by room, one more than the first vacant place */
+  uint64_t *head; /* free lists by size class if sizes vary: the first id + 1, or 0 */
   uint32_t classes;
 };
 
-/* `reuses`: places are given out again. False if the budget is exhausted; it can be closed
- * then, too. */
+/* `reuses` enables vacant_take(). False if the budget is exhausted; it can still be closed. */
 bool vacant_open(struct vacant *, struct vectors *, struct budget *, bool reuses);
 void vacant_close(struct vacant *);
 
-/* Room that a state of that many bytes must be given at first. */
+/* The bytes to reserve for a new entry that holds a state of this packed size. */
 static inline uint32_t vacant_room(const struct vacant *v, uint32_t bytes) {
   return v->reuses && !v->vectors->fixed ? (bytes + 15u) & ~15u : bytes;
 }
@@ -42,17 +41,18 @@ static inline bool vacant_has(const struct vacant *v, uint64_t id) {
          (*(const uint64_t *)(void *)segments_at(&v->marks, id / 64) >> (id % 64) & 1);
 }
 
-/* What the marks take, in bytes. */
+/* The bytes that the bitmaps take. */
 uint64_t vacant_bytes(const struct vacant *);
 
-/* Then vacant_add() of this state does not fail. False if the budget is exhausted. */
+/* Ensures that vacant_add() of this id cannot fail. False if the budget is exhausted. */
 bool vacant_make_room(struct vacant *, uint64_t id);
-/* The state is removed. False if the budget is exhausted. */
+/* Marks a state as removed. False if the budget is exhausted. */
 bool vacant_add(struct vacant *, uint64_t id);
-/* A place for a state of that many bytes, to be written at vectors_at(); false: none. */
+/* Takes a vacant entry for a state of this packed size, which the caller then writes at
+ * vectors_at(*id). False if there is none. */
 bool vacant_take(struct vacant *, uint32_t bytes, uint64_t *id);
 
-/* A sentence naming a state that is there and is not what packing makes, or NULL. */
+/* Checks that each stored state survives unpacking and packing. Returns a message, or NULL. */
 const char *vacant_check(const struct vacant *);
 
 #endif

@@ -1,17 +1,18 @@
-/* vectors.c - adding packed states.
+/* vectors.c - appends packed states, and frees old ones.
  *
- * Where lengths vary, a state that does not fit into the rest of a segment goes
- * to the next one, so a distance within a block is less than twice its longest states.
+ * If sizes vary, a state that does not fit into the rest of a segment starts the next one. A
+ * distance within a block is therefore less than twice the size of a block of the longest
+ * states.
  */
 #include "store/room/vectors.h"
 
 #define VECTORS_LEAST 2048u /* bytes of the smallest segment */
-#define VECTORS_SHORT 96u   /* up to that many bytes, all states get room for the longest */
+#define VECTORS_SHORT 96u   /* states of at most this size are padded to the maximum */
 
 void vectors_init(struct vectors *v, const struct pack *pack, struct budget *budget) {
   *v = (struct vectors){.pack = pack, .bytes = pack_bytes(pack), .header = pack_header(pack)};
   v->fixed = v->header == 0 || (!pack_is_sparse(pack) && v->bytes <= VECTORS_SHORT);
-  uint64_t most = v->bytes + UINT64_C(16); /* a user may round sizes up */
+  uint64_t most = v->bytes + UINT64_C(16); /* the caller may round sizes up */
   v->distance = 2 * VECTORS_BLOCK * most <= UINT16_MAX ? 2 : 4;
   if (v->fixed)
     segments_init(&v->data, budget, BUDGET_STORE, v->bytes, VECTORS_LEAST);
@@ -45,7 +46,7 @@ bool vectors_extend(struct vectors *v, uint32_t bytes) {
   return true;
 }
 
-/* Keeps where the next state, of varying length, is. */
+/* Records the position of the next state, if sizes vary. */
 void vectors_commit_distance(struct vectors *v) {
   uint64_t first;
   if (v->n % VECTORS_BLOCK == 0)

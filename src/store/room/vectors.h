@@ -1,9 +1,9 @@
-/* vectors.h - packed states by number, in memory that never moves.
+/* vectors.h - an array of packed states, indexed by id, in memory that never moves.
  *
- * Of fixed length, a state's place follows from its number, and short states get the
- * room of the longest: most states of most models have it. Else (they are long, or packed
- * in the sparse form) a place is kept of every sixteenth, and of each state the distance from
- * there, two bytes where they do.
+ * If states have a fixed length, the address follows from the id. Short states of varying
+ * length are padded to the maximum, which most states of most models reach anyway. Long or
+ * sparsely packed states are stored back to back; then the offset of every sixteenth state is
+ * recorded, and each state's distance from that offset, in two bytes if these suffice.
  */
 #ifndef CAIRN_STORE_ROOM_VECTORS_H
 #define CAIRN_STORE_ROOM_VECTORS_H
@@ -13,31 +13,31 @@
 
 #include <string.h>
 
-#define VECTORS_BLOCK 16u /* states per kept place */
+#define VECTORS_BLOCK 16u /* states per recorded offset */
 
 struct vectors {
   const struct pack *pack;
-  uint32_t bytes;   /* of each; the most, if lengths vary */
-  uint32_t header;  /* bytes of the length in front; 0: fixed length */
-  bool fixed;       /* every state has room for the longest */
-  uint8_t distance; /* bytes of a distance */
+  uint32_t bytes;   /* size of a packed state; the maximum if sizes vary */
+  uint32_t header;  /* leading bytes that give a state's size; 0: fixed length */
+  bool fixed;       /* every state takes `bytes` bytes */
+  uint8_t distance; /* size of a distance: 2 or 4 */
   uint64_t n;
-  uint64_t end;           /* bytes of `data` in use; items, if fixed */
-  uint8_t *at;            /* where `end` is, and ... */
-  uint64_t left;          /* how much from there on is in its segment */
-  uint8_t *place;         /* of the block being filled */
-  struct segments data;   /* items of `bytes`, or single bytes */
-  struct segments places; /* of each block: 8 bytes, and its distances */
+  uint64_t end;           /* first unused item of `data` */
+  uint8_t *at;            /* its address */
+  uint64_t left;          /* items from there to the end of the segment */
+  uint8_t *place;         /* the item of `offsets` for the block being filled */
+  struct segments data;   /* items are states if `fixed`, otherwise bytes */
+  struct segments places; /* per block: an 8-byte offset into `data`, then the distances */
 };
 
 void vectors_init(struct vectors *, const struct pack *, struct budget *);
 void vectors_free(struct vectors *);
 
-/* Slow path of vectors_reserve(): goes on in another segment or block. */
+/* Slow path of vectors_reserve(): starts a new segment or block. */
 bool vectors_extend(struct vectors *, uint32_t bytes);
 
-/* Where the next state goes, with room for `bytes` and 8 more; NULL if memory ran
- * out. vectors_commit() then adds it under number n. */
+/* The address for the next state, with `bytes` + 8 writable bytes; NULL if memory ran out.
+ * vectors_commit() then adds the state, with id n. */
 static inline uint8_t *vectors_reserve(struct vectors *v, uint32_t bytes) {
   bool fits = v->fixed ? v->left > 0 : v->left >= bytes && v->n % VECTORS_BLOCK != 0;
   return __builtin_expect(fits, 1) || vectors_extend(v, bytes) ? v->at : NULL;
@@ -54,7 +54,8 @@ static inline void vectors_commit(struct vectors *v, uint32_t bytes) {
   v->n++;
 }
 
-/* Writes a packed state where one was reserved: in whole words, for nothing is after yet. */
+/* Writes a packed state to a reserved address. It may write whole words, since nothing follows
+ * it yet. */
 static inline void vectors_write(uint8_t *at, const uint8_t *packed, uint32_t bytes) {
   enum { LONG = 128 };
   if (__builtin_expect(bytes > LONG, 0))
@@ -63,7 +64,7 @@ static inline void vectors_write(uint8_t *at, const uint8_t *packed, uint32_t by
     memcpy(at + i, packed + i, 8);
 }
 
-/* Gives back what only states in front of number i needed; they are gone then. */
+/* Frees the segments that hold only states before id i. Those states must not be read again. */
 void vectors_release(struct vectors *, uint64_t i);
 
 uint64_t vectors_used(const struct vectors *);
@@ -86,7 +87,6 @@ static inline const uint8_t *vectors_at(const struct vectors *v, uint64_t i) {
   return segments_at(&v->data, start + narrow);
 }
 
-/* Are these n bytes equal? */
 static inline bool vectors_equal(const uint8_t *a, const uint8_t *b, uint32_t n) {
   uint64_t x, y;
   uint32_t u, w, i = 0;
@@ -115,11 +115,11 @@ static inline bool vectors_equal(const uint8_t *a, const uint8_t *b, uint32_t n)
   return u == w;
 }
 
-/* Is state i this one? */
+/* Whether state i equals this packed state. */
 static inline bool vectors_same(const struct vectors *v, uint64_t i, const uint8_t *packed,
                                 uint32_t bytes) {
   const uint8_t *at = vectors_at(v, i);
-  /* Equal headers first: a shorter state may be at the end of its segment. */
+  /* Compare the headers first: a shorter state may be at the end of its segment. */
   return vectors_equal(at, packed, v->header) &&
          vectors_equal(at + v->header, packed + v->header, bytes - v->header);
 }
