@@ -1,7 +1,8 @@
-/* best.c - how many bits of a state to set in a table of bits.
+/* best.c - the best number of bits per state for bitstate hashing.
  *
- * Fewest states are missed where half of the table is set at the end (Bloom 1970): ln 2 times
- * the bits that there are for each state. Apart from the list of stores, for stores ask too.
+ * The fewest states are omitted if half of the table is set at the end (Bloom 1970), which
+ * takes ln 2 times the table's bits per state. This is separate from store.c, the list of
+ * stores, because stores call it too.
  */
 #include "store/store.h"
 

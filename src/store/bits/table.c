@@ -1,17 +1,17 @@
-/* table.c - the size of a table of bits, and its memory. See table.h. */
+/* table.c - sizes, allocates and saves a bit table. See table.h. */
 #include "store/bits/table.h"
 
 enum {
   LINE_BYTES = BITS_LINE / 8,
-  CHOSEN_BITS =
-      8, /* at most, unless told: from here on lines gain little (docs/benchmarks/stores.md) */
+  CHOSEN_BITS = 8, /* limit on an automatic k; more gains little */
   ENOUGH = 64 << 20,
   STEP_LINES = (1 << 19) / 64
 };
 
-/* Half of what the budget leaves, for the open states need room too. */
+/* The size of the table. By default it is half of the free budget, since the open states need
+ * memory too. */
 static uint64_t choose_bytes(const struct store_config *config) {
-  if (config->states > 0 && config->room > 0) { /* three quarters, if that makes sense */
+  if (config->states > 0 && config->room > 0) { /* a migration: up to 3/4 of the memory */
     uint64_t enough = config->states * LINE_BYTES + ENOUGH, most = config->room / 4 * 3;
     return (most < enough ? most : enough) / LINE_BYTES * LINE_BYTES + LINE_BYTES;
   }
@@ -20,7 +20,7 @@ static uint64_t choose_bytes(const struct store_config *config) {
   return bytes < LINE_BYTES ? LINE_BYTES : bytes / LINE_BYTES * LINE_BYTES;
 }
 
-/* Where states come from another store, as many again may follow. */
+/* The number of bits per state. After a migration, plan for twice the current states. */
 static uint32_t choose_bits(const struct store_config *config, uint64_t table_bits) {
   if (config->parameter > 0)
     return config->parameter;
@@ -79,7 +79,7 @@ void bits_end(struct store_work *work) {
   (void)work;
 }
 
-/* So many lines have memory. */
+/* Resizes the allocated part to this many lines. False if memory ran out. */
 static bool make_lines(struct bits_table *t, uint64_t made) {
   uint64_t bytes = made * LINE_BYTES;
   uint64_t *word =

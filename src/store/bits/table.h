@@ -1,9 +1,8 @@
-/* table.h - a table of bits in which each state sets a few: how large, how many, how full.
+/* table.h - the bit table that the bitstate and bitline stores share.
  *
- * What bitstate and bitline share. The estimate does not go by the formula for a table filled
- * at random, but by how full this one is: a state not seen before is taken for old with a
- * probability p that the kind knows; to each state that was stored belong p / (1 - p)
- * expected ones that were not (docs/methods/estimates.md).
+ * The estimate of omissions uses the table's actual fill, not the formula for a randomly filled
+ * table. Each kind computes the probability p that a new state looks visited, and each stored
+ * state then accounts for p / (1 - p) expected omissions (docs/methods/estimates.md).
  */
 #ifndef CAIRN_STORE_BITS_TABLE_H
 #define CAIRN_STORE_BITS_TABLE_H
@@ -12,45 +11,46 @@
 
 #include "ts/hash.h"
 
-#define BITS_MOST  64u /* set for each state */
-#define BITS_BATCH 32u /* rows whose lines are prefetched at once */
+#define BITS_MOST  64u /* bits set per state */
+#define BITS_BATCH 32u /* rows whose cache lines are prefetched at once */
 
 enum { BITS_LINE = 512, BITS_LINE_WORDS = BITS_LINE / 64 };
 
-/* What a store of such bits begins with. */
+/* The first member of the `struct store` of both kinds. */
 struct bits_table {
-  struct store_work work; /* of all workers */
+  struct store_work work; /* shared by all workers */
   struct budget *budget;
-  size_t store_bytes; /* of the store that it begins */
+  size_t store_bytes; /* size of the enclosing store */
   uint64_t *word;
-  uint64_t bits, lines; /* of the table */
-  uint64_t made;        /* lines that there are: the others come when they are needed */
-  size_t bytes;         /* of these */
+  uint64_t bits, lines; /* size of the whole table, in bits and in cache lines */
+  uint64_t made;        /* lines allocated so far; the rest are allocated on demand */
+  size_t bytes;         /* of the allocated lines */
   uint32_t k;           /* bits set for each state */
+  /* States stored, and bits set. */
   uint64_t states, ones;
+  /* The expected number of omitted states. */
   double wrong;
-  double twin;        /* probability that two states have one hash */
+  double twin;        /* probability that two given states have the same hash */
   uint64_t hash_mask; /* for tests; 0: all bits */
   uint64_t kept;      /* mask of the bits of a hash that are known */
 };
 
-/* A store of `bytes` bytes that begins with a table; all after that is zero. NULL if the budget
- * is exhausted. `grows`: where states come from another store, only the first lines are made
- * now. */
+/* Allocates a zeroed store of `bytes` bytes and opens the table at its start. With `grows`, a
+ * table that states migrate into is allocated only in part. NULL if the budget is exhausted. */
 struct store *bits_open(const struct store_config *, bool grows, size_t bytes);
-/* These are functions of a kind as they are. */
+/* These serve directly as functions of a store_kind. */
 void bits_close(struct store *);
 struct store_work *bits_begin(struct store *);
 void bits_end(struct store_work *);
 const char *bits_check(struct store_work *);
 
-/* Makes at least `lines` lines; false if memory ran out. */
+/* Extends the allocated part to at least `lines` lines. False if memory ran out. */
 bool bits_make(struct bits_table *, uint64_t lines);
 
-/* `chance` is that of the next new state to be taken for old because of its bits. */
+/* `chance` is the probability that all bits of a new state are already set. */
 void bits_usage(const struct bits_table *, double chance, struct store_usage *);
 
-/* What save and load of a store do; the size is the saved one. */
+/* Loading gives the table its saved size. */
 void bits_save(const struct bits_table *, struct sink *);
 bool bits_load(struct bits_table *, struct sink *);
 
@@ -73,22 +73,24 @@ static inline uint64_t bits_hash(const struct bits_table *t, uint64_t hash) {
   return store_hash(t->hash_mask, hash) & t->kept;
 }
 
+/* Maps a 64-bit value to [0, n), preserving order. */
 static inline uint64_t bits_scale(uint64_t g, uint64_t n) {
   return (uint64_t)((unsigned __int128)g * n >> 64);
 }
 
-/* A word that depends on all of the hash, and on `turn`. */
+/* Derives a further hash from `hash`, a different one for each `turn`. */
 static inline uint64_t bits_mixed(uint64_t hash, uint64_t turn) {
   return hash_finish(hash ^ (turn + 1) * UINT64_C(0xA24BAED4963EE407));
 }
 
-/* The probability that a new state is taken for old: for its bits, or for its hash. */
+/* The probability that a new state looks visited: because its bits are set, which has
+ * probability `bits`, or because a stored state has the same hash. */
 static inline double bits_chance(const struct bits_table *t, double bits) {
   double twins = (double)t->states * t->twin;
   return 1 - (1 - bits) * (1 - (twins < 1 ? twins : 1));
 }
 
-/* Counts a state about to be stored. */
+/* Counts a state about to be stored, and its share of omissions; `bits` as above. */
 static inline void bits_count(struct bits_table *t, double bits) {
   double p = bits_chance(t, bits);
   if (p < 1)
