@@ -1,8 +1,9 @@
-/* glance.h - which entries rows most likely are, from the index alone.
+/* glance.h - the batch probe: finds the likely entries of many rows from the index alone.
  *
- * For stores whose index (index.h) shows by a tag who is looked for: all rows' buckets are
- * looked at before any entry is, so that the ways from memory overlap, and what is to be
- * prefetched next is gathered in lists, for whether a tag is found no processor can predict.
+ * The tags of an index (index.h) nearly always identify the entry sought. The buckets of all
+ * rows are read before any stored state is, so that the cache misses overlap. Results are
+ * collected in lists without branches, because a processor cannot predict whether a tag will
+ * match.
  */
 #ifndef CAIRN_STORE_INDEX_GLANCE_H
 #define CAIRN_STORE_INDEX_GLANCE_H
@@ -11,17 +12,18 @@
 
 #define GLANCE_ROWS 128u
 
-/* What is known about some rows of a batch, by their place after the first. */
+/* A probe of up to BATCH_PROBE_ROWS rows, numbered from 0. The caller fills `hash`. `likely`
+ * lists the rows whose tag was found, and `pending` those that must try the next bucket. */
 struct glance {
   uint32_t n_likely, n_on;
   uint32_t likely[GLANCE_ROWS], on[GLANCE_ROWS];
-  uint64_t id[GLANCE_ROWS]; /* of likely[k] */
+  uint64_t id[GLANCE_ROWS]; /* the candidate entry of row likely[k] */
   uint64_t hash[GLANCE_ROWS];
 };
 
-/* Of rows row[0 .. n), or of the first n, those whose tag is in the bucket `reach`
- * after their home become likely; those of which this bucket is full without it go on
- * to the next. */
+/* Probes the bucket `reach` after the home for rows row[0 .. n), or for the first n rows if
+ * `row` is NULL. Rows whose tag is there are added to `likely`. The others become `pending` if
+ * the bucket is full. */
 INDEX_INLINE void glance_at(const struct index *index, struct glance *g, const uint32_t *row,
                             uint32_t n, uint32_t reach, bool wide) {
   uint32_t likely = g->n_likely, on = 0;
@@ -39,7 +41,7 @@ INDEX_INLINE void glance_at(const struct index *index, struct glance *g, const u
   g->n_on = on;
 }
 
-/* The same for n rows, at all buckets within reach. */
+/* Probes the first n rows, in all buckets within reach. */
 INDEX_INLINE void glance_rows(const struct index *index, uint32_t n, struct glance *g,
                               bool wide) {
   g->n_likely = 0;
@@ -51,9 +53,9 @@ INDEX_INLINE void glance_rows(const struct index *index, uint32_t n, struct glan
   }
 }
 
-/* The first entry with a row's tag, or INDEX_NONE. With branches, which let the processor go
- * on with the next rows while it waits for a bucket: of the few rows of a depth-first
- * search no others are in flight. */
+/* The first entry with the tag of this hash, or INDEX_NONE. This version uses branches, so that
+ * the processor can speculate into the next rows while it waits for a bucket. That suits the
+ * few rows of a depth-first search, where no other loads are in flight. */
 INDEX_INLINE uint64_t glance_one(const struct index *index, uint64_t hash, bool wide) {
   bool further = true;
   uint64_t id = INDEX_NONE;

@@ -1,13 +1,14 @@
-/* grow.c - an index grows by one sweep over itself, from the last bucket down.
+/* grow.c - grows an index in place, by one sweep from the last bucket down.
  *
- * Growing from n to m > n homes is one sweep from the last bucket down. For an
- * entry in bucket p the new home is at least floor((p - 14) * m / n), which is
- * at least p from p = 14 m / (m - n) on; so it goes to a bucket that has been
- * read. What is below that bound (a few hundred buckets at most) waits in a
- * buffer. While the sweep is at p, new homes are between those of H at bucket
- * p - 14 and at p + 1, a window of fewer than 64 buckets, whose fill is counted in a
- * small ring; buckets the window has left are cleared after their last entry.
- * So each line of the table is read once and written once.
+ * When n homes become m > n, an entry in bucket p gets a new home of at least floor((p - 14) *
+ * m / n). From p = 14 m / (m - n) on, this is at least p, so the entry moves to a bucket that
+ * has already been read. Entries below that bound (a few hundred buckets at most) wait in a
+ * buffer.
+ *
+ * While the sweep is at p, the new homes lie between those of the old homes p - 14 and p + 1.
+ * This window has fewer than 64 buckets, whose used slots are counted in a small ring. When a
+ * bucket leaves the window, its unused slots are cleared. So each cache line of the table is
+ * read once and written once.
  */
 #include "store/index/grow.h"
 
@@ -15,20 +16,20 @@
 #include <string.h>
 
 #define GROW_PAGE  4096u
-#define GROW_LARGE (10 * BUDGET_HUGE) /* from here on whole huge pages */
-#define GROW_RING  64u                /* counts of the window, a power of two */
+#define GROW_LARGE (10 * BUDGET_HUGE) /* from this size on, use whole huge pages */
+#define GROW_RING  64u                /* counters for the window; a power of two */
 #define GROW_FRONT 256u               /* buckets that may have to wait in the buffer */
 
-/* A sweep from `old` to the homes of `index`, which are already the new ones. */
+/* The state of a sweep. `index` already has the new number of homes. */
 struct sweep {
   struct index *index;
-  uint64_t homes; /* the old figures */
+  uint64_t homes; /* this and the next two describe the old layout */
   uint32_t id_bits;
   unsigned __int128 width;
-  uint64_t front;          /* the first N buckets wait */
+  uint64_t front;          /* entries of the buckets below this wait in the buffer */
   uint64_t low, end;       /* the window of buckets being filled */
-  uint64_t strays;         /* a dry sweep counts them */
-  uint8_t fill[GROW_RING]; /* of bucket b at b modulo GROW_RING */
+  uint64_t strays;         /* counted by a dry run, which moves nothing */
+  uint8_t fill[GROW_RING]; /* used slots of bucket b, at b modulo GROW_RING */
 };
 
 static void start_sweep(struct sweep *s, struct index *index, const struct index *old) {
@@ -44,7 +45,8 @@ static void start_sweep(struct sweep *s, struct index *index, const struct index
   assert(s->front <= GROW_FRONT);
 }
 
-/* Closes the window from `end` on and opens it down to bucket `low`. */
+/* Slides the window down to [low, end), clearing the unused slots of the buckets that it
+ * leaves. */
 static inline void move_window(struct sweep *s, uint64_t low, uint64_t end, bool dry) {
   while (s->end > end) {
     bool opened = s->end-- > s->low;
@@ -59,14 +61,14 @@ static inline void move_window(struct sweep *s, uint64_t low, uint64_t end, bool
   assert(s->end - s->low <= GROW_RING);
 }
 
-/* The end of where entries of bucket p and of those before it may go. */
+/* An exclusive upper bound on the new buckets of the entries in old buckets up to p. */
 static inline uint64_t end_of(const struct sweep *s, uint64_t p) {
   if (p + 1 >= s->homes)
     return s->index->homes + PLACE_SPARE;
   return index_home(s->index, place_least_top(s->width, p + 1) + 2) + INDEX_REACH;
 }
 
-/* An entry that finds its first bucket full. */
+/* Places an entry whose new home is full. */
 static void sweep_on(struct sweep *s, uint64_t home, uint64_t top, uint64_t id_part, bool dry) {
   struct index *index = s->index;
   for (uint32_t reach = 1; reach < INDEX_REACH; reach++) {
@@ -84,8 +86,8 @@ static void sweep_on(struct sweep *s, uint64_t home, uint64_t top, uint64_t id_p
     place_add_stray(index, top, id_part - 1);
 }
 
-/* Moves the entries of bucket p (its contents, not the place they came from). What the
- * loop needs is at hand, as for all the compiler knows a bucket might be part of it. */
+/* Moves the entries of old bucket p. The loop works on local copies of the layout, because the
+ * compiler must assume that a write to a bucket could change the original. */
 static inline void sweep_bucket(struct sweep *s, uint64_t p, bool dry) {
   uint64_t slot[INDEX_SLOTS], id_mask = (UINT64_C(1) << s->id_bits) - 1;
   uint64_t base = place_base(s->width, p);
@@ -111,7 +113,7 @@ static void sweep_down(struct sweep *s, bool dry) {
     sweep_bucket(s, p, dry);
 }
 
-/* The first buckets: all are read before any is written. */
+/* Moves the entries of the first buckets, which must all be read before any is written. */
 static void sweep_front(struct sweep *s) {
   struct index_stray waiting[GROW_FRONT * INDEX_SLOTS];
   uint32_t n = 0;
@@ -129,8 +131,8 @@ static void sweep_front(struct sweep *s) {
   }
 }
 
-/* Spreads the entries of `old`, an earlier image of `index`, whose memory is
- * already the larger one, over the new homes. */
+/* Redistributes the entries over the new homes. `index` has the new layout and memory; `old` is
+ * a copy of the struct from before. */
 static void spread(struct index *index, const struct index *old) {
   struct sweep s;
   start_sweep(&s, index, old);
@@ -140,11 +142,11 @@ static void spread(struct index *index, const struct index *old) {
   place_settle_strays(index);
 }
 
-/* Takes room for the strays that a sweep to that many homes may make. */
+/* Reserves the overflow entries that a sweep to this many homes may produce. */
 static bool prepare_strays(struct index *index, uint64_t homes) {
   uint64_t strays = index->n_strays + homes / 4096 + 64;
-  /* A small step leaves the table so full that the sweep, which meets high homes
-   * first, pushes many entries far. */
+  /* A small step leaves the table so full that the sweep, which meets high homes first, pushes
+   * many entries far from home. */
   bool crowded = homes - index->homes < index->homes / 5;
   if (index->careful || index->n_strays > 0 || crowded) {
     struct index next = *index;
@@ -167,7 +169,7 @@ bool grow_to(struct index *index, uint64_t bytes) {
     return false;
   bytes = grow_whole(bytes);
   uint64_t homes = bytes / sizeof *index->bucket - PLACE_SPARE;
-  /* A step for which the ring would be too small is never asked for. */
+  /* Refuse steps for which the buffer or the ring would be too small. */
   if (homes < index->homes + index->homes / 16 || homes > 3 * index->homes ||
       !prepare_strays(index, homes))
     return false;

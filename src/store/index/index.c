@@ -1,38 +1,34 @@
 /* index.c - a hash table of 64-byte buckets that grows in place by any factor.
  *
- * A slot holds a tag and an id. Looking up touches one cache line, seldom two,
- * and a tag that fits is right but for one time in millions. The table must
- * grow while it leaves neither room for a second copy of itself nor half of its
- * slots empty, and it cannot ask for an entry's hash again: the store does not
- * know the hash function. So the place of an entry has to give back its hash.
+ * A slot holds a tag and an id. A lookup reads one cache line, seldom two, and a matching tag
+ * is wrong only once in millions. The table must grow without a second copy of itself and
+ * without leaving half of its slots empty. It cannot rehash either, because the store does not
+ * know the hash function. So an entry's hash must be recoverable from its slot and position.
  *
- * Order-preserving places (quotienting, after Knuth, volume 3, section 6.4,
- * exercise 13, and Cleary, Compact hash tables using bidirectional linear
- * probing, 1984; here with buckets and any number of them).
+ * The method is quotienting (Knuth, volume 3, section 6.4, exercise 13; Cleary, Compact hash
+ * tables using bidirectional linear probing, 1984), here with any number of buckets:
  *   H      the highest 48 bits of the hash
  *   home   floor(H * homes / 2^48): monotone in H
  *   slot   id + 1 in the low id_bits = 12 + floor(log2 homes) bits, above them the
  *          tag: H modulo 2^T, T = 64 - id_bits
- * An entry is in its home or, after full buckets only, at most 14 buckets
- * farther on. So if it is found in bucket p, its home is one of the 15
- * buckets p-14 .. p, and its H in an interval of at most
+ * An entry is in its home bucket or one of the next 14 ("within reach"). So an entry in bucket
+ * p has one of the 15 homes p-14 .. p, and its H lies in an interval of at most
  *   15 * (2^48 / homes) + 1 <= 15/16 * 2^(52 - floor(log2 homes)) + 1 <= 2^T
- * numbers, among which the tag names one. The bounds of the interval are worked
- * out a little too low (by at most 2), for which the missing sixteenth leaves
- * room. Position and tag share the work: as the table grows, positions tell more
- * bits, tags fewer, and ids may be longer; no hash is ever needed again.
+ * numbers, of which the tag identifies one. The computed bounds of the interval are up to 2 too
+ * low, which the spare sixteenth absorbs. As the table grows, the position determines more bits
+ * of H, so tags get shorter and ids may get longer.
  *
- * Invariants: (1) the used slots of a bucket come first; (2) all buckets between
- * an entry's home and its place are full; (3) all buckets within reach of a
- * stray are full.
+ * Invariants: (1) the used slots of a bucket come first; (2) all buckets from an entry's home
+ * up to its own bucket, exclusive, are full; (3) all buckets within reach of an overflow entry
+ * are full.
  *
- * Where entries go when buckets are full is in place.c, how the table grows in grow.c.
+ * place.c handles full buckets, and grow.c the growth.
  */
 #include "store/index/index.h"
 #include "store/index/grow.h"
 
 #define INDEX_PAGE   4096u
-/* From that many bytes of a table on, and below that many, it is doubled. */
+/* A table whose size is between these two grows by doubling. */
 #define INDEX_LITTLE (512u << 10)
 #define INDEX_MUCH   (4u << 20)
 
@@ -61,7 +57,7 @@ void index_close(struct index *index) {
   *index = (struct index){0};
 }
 
-/* The size after this one, if memory allows it. */
+/* The preferred size after the next growth step. */
 static uint64_t larger(const struct index *index, uint64_t bytes) {
   bool twice = bytes >= INDEX_LITTLE && bytes < INDEX_MUCH;
   return index->tight ? bytes / 6 * 7 : twice ? 2 * bytes : bytes / 4 * 5;
@@ -76,9 +72,9 @@ uint64_t index_bytes_for(const struct index *index, uint64_t entries) {
   return place_bytes(then.homes);
 }
 
-/* Makes room for one more entry: by a quarter, or by as much again where that is little
- * memory but no longer little work, or, tight, by a sixth; if memory does not allow that by
- * 1/15, and else by filling the table up to 15/16. */
+/* Raises the capacity. The table grows by a quarter; it doubles at sizes where memory is still
+ * cheap but sweeps are not, and a tight index grows by a sixth. If memory is short it grows by
+ * 1/15, and failing that it fills up to 15/16. False if nothing helps. */
 static bool make_room(struct index *index, uint64_t id) {
   uint64_t bytes = place_bytes(index->homes), full = index->homes * INDEX_SLOTS / 16 * 15;
   if (grow_to(index, larger(index, bytes)) || grow_to(index, bytes / 15 * 16))
@@ -154,7 +150,7 @@ bool index_each(const struct index *index, bool (*visit)(void *context, uint64_t
   return true;
 }
 
-/* Full buckets in a row that end before bucket p. */
+/* The length of the run of full buckets just before bucket p, up to INDEX_REACH + 1. */
 static uint64_t full_before(const struct index *index, uint64_t p) {
   uint64_t n = 0;
   while (n < p && n <= INDEX_REACH && place_is_full(index->bucket[p - n - 1]))

@@ -1,8 +1,8 @@
-/* index.h - from a hash to the numbers of the entries that may have it.
+/* index.h - a hash table that maps a hash to the ids of the entries that may have it.
  *
- * For the stores of this folder. The index holds no keys: index_find() asks the
- * store, by a function that the compiler puts in line, whether entry `id` is the
- * one looked for. See index.c for the structure and why it grows the way it does.
+ * The index holds no keys. index_find() calls a function of the store, which the compiler
+ * inlines, to test whether entry `id` is the one sought. index.c describes the structure and
+ * how it grows.
  */
 #ifndef CAIRN_STORE_INDEX_INDEX_H
 #define CAIRN_STORE_INDEX_INDEX_H
@@ -12,8 +12,8 @@
 #include "base/prefetch.h"
 #include "base/sink.h"
 
-/* Functions that look at a whole bucket at once, for which the processor must have the
- * instructions: where index->wide says so. */
+/* Marks functions that compare a whole bucket with vector instructions. They may be called only
+ * if index->wide is set. */
 #if defined(__x86_64__)
 #include <immintrin.h>
 #define INDEX_WIDE __attribute__((target("avx2,bmi,bmi2")))
@@ -23,28 +23,27 @@
 
 #define INDEX_INLINE static inline __attribute__((always_inline))
 
-/* Starts with one page. False if the budget is exhausted. `careful`: hashes may be
- * anything but uniform; growing then costs more, and strays may be many. */
+/* Starts with one page. `skewed` says that hashes may be far from uniform, which makes growing
+ * slower and can fill the overflow list. False if the budget is exhausted. */
 bool index_open(struct index *, struct budget *, enum budget_purpose, bool careful);
 void index_close(struct index *);
 
 /* Bytes taken from the budget. */
 uint64_t index_reserved(const struct index *);
 
-/* Bytes that it will take with that many entries, if memory allows each step: no others than it
- * has for as many as it has or fewer. */
+/* The size that the table will have with this many entries, if memory allows every growth step.
+ * It is never less than the current size. */
 uint64_t index_bytes_for(const struct index *, uint64_t entries);
 
-/* Adds an entry that index_find() did not find. False, and nothing changed, if
- * memory ran out; permanently, if it ran out so badly that an entry was lost. */
+/* Adds an entry that index_find() did not find. False, with the entry not added, if memory ran
+ * out. Once an entry has been lost while growing, it always fails. */
 bool index_insert(struct index *, uint64_t hash, uint64_t id);
 
-/* Gives an entry another id, or takes it out if that is INDEX_NONE. False, and nothing changed,
- * if there is none with this hash and id, or the new id is too large for a table of this size.
- */
+/* Changes an entry's id to `to`, or removes the entry if that is INDEX_NONE. False, and nothing
+ * changes, if no entry has this hash and id, or `to` is too large for a table of this size. */
 bool index_rename(struct index *, uint64_t hash, uint64_t id, uint64_t to);
 
-/* Takes an entry out; false if there is none with this hash and id. */
+/* Removes an entry; false if none has this hash and id. */
 static inline bool index_remove(struct index *index, uint64_t hash, uint64_t id) {
   return index_rename(index, hash, id, INDEX_NONE);
 }
@@ -53,7 +52,7 @@ static inline bool index_remove(struct index *index, uint64_t hash, uint64_t id)
 void index_save(const struct index *, struct sink *);
 bool index_load(struct index *, struct sink *);
 
-/* A sentence naming the first broken invariant, or NULL. */
+/* A description of the first broken invariant, or NULL. */
 const char *index_check(const struct index *);
 
 /* Calls `visit` with the id of every entry until it returns false. */
@@ -69,7 +68,7 @@ static inline void index_prefetch(const struct index *index, uint64_t hash) {
 }
 
 #if defined(__x86_64__)
-/* Bit i: slot i has the tag of `want`, or it is free and that tag is 0. */
+/* Bit i is set if slot i has the tag of `want`, or is free and that tag is 0. */
 INDEX_WIDE static inline uint32_t index_hits_wide(const uint64_t *bucket, uint64_t want,
                                                   uint32_t id_bits) {
   const __m256i wanted = _mm256_set1_epi64x((long long)want), zero = _mm256_setzero_si256();
@@ -83,9 +82,9 @@ INDEX_WIDE static inline uint32_t index_hits_wide(const uint64_t *bucket, uint64
 }
 #endif
 
-/* Which of a bucket's slots may hold an entry with this tag: bit i for slot i, in a
- * constant `wide` by one comparison. Free slots that are named, too, follow all others
- * and give the id INDEX_NONE. */
+/* A bit for each slot of the bucket that may hold an entry with the tag of `want`. Free slots
+ * may be included; they follow the used ones and yield the id INDEX_NONE. `wide` must be a
+ * constant; it selects the vector version. */
 INDEX_INLINE uint32_t index_hits(const uint64_t *bucket, uint64_t want, uint32_t id_bits,
                                  bool wide) {
 #if defined(__x86_64__)
@@ -99,8 +98,8 @@ INDEX_INLINE uint32_t index_hits(const uint64_t *bucket, uint64_t want, uint32_t
   return hits;
 }
 
-/* The first entry in the bucket `reach` after its home that may have this hash, or
- * INDEX_NONE; *further: it may be after this bucket. Without a branch. */
+/* The first id with this hash's tag in the bucket `reach` after the home, or INDEX_NONE. Sets
+ * *further if the search must continue in the next bucket. It is branch-free. */
 INDEX_INLINE uint64_t index_peek(const struct index *index, uint64_t hash, uint32_t reach,
                                  bool wide, bool *further) {
   uint64_t top = index_top(hash), want = top << index->id_bits;
@@ -111,8 +110,8 @@ INDEX_INLINE uint64_t index_peek(const struct index *index, uint64_t hash, uint3
   return hits ? (bucket[first] ^ want) - 1 : INDEX_NONE;
 }
 
-/* The entry with this hash that is the `same`, or INDEX_NONE; *end is the bucket where
- * the search ended then, the first that is not full, or NULL: none within reach. */
+/* The id of the entry with this hash for which `same` holds, or INDEX_NONE. In that case *end
+ * is the first bucket within reach that is not full, or NULL if there is none. */
 INDEX_INLINE uint64_t index_find(const struct index *index, uint64_t hash,
                                  bool (*same)(const void *, uint64_t id), const void *context,
                                  bool wide, uint64_t **end) {
@@ -139,7 +138,7 @@ INDEX_INLINE uint64_t index_find(const struct index *index, uint64_t hash,
   return INDEX_NONE;
 }
 
-/* index_insert() after index_find(), whose `end` is handed on. */
+/* A faster index_insert() after a failed index_find(), given the `end` that it set. */
 static inline bool index_insert_at(struct index *index, uint64_t hash, uint64_t id,
                                    uint64_t *end) {
   if (!end || index->entries >= index->grow_at || (id + 1) >> index->id_bits)

@@ -1,22 +1,21 @@
-/* place.c - places in an index whose buckets are full.
+/* place.c - places entries in an index whose buckets are full.
  *
- * Load is 0.84 before and 0.672 after growing (4/5), so 8-byte slots cost
- * between 9.5 and 11.9 bytes per entry. Runs of full buckets are often longer than
- * the reach at that load, so an entry that finds no place within reach makes one:
- * others move on towards the run's end, as in hopscotch hashing (Herlihy, Shavit,
- * Tzafrir, Hopscotch hashing, DISC 2008). That fails only where more than 14
- * buckets' worth of entries is waiting, which for a uniform hash has a
- * probability of about e^-37 per bucket. What finds no place all the same is a
- * stray: kept in a plain list that is looked at when all buckets within reach are
- * full. A sweep puts what has no place at once (about one entry in a million) on
- * that list, for which room is taken before anything moves, and places it at the
- * end. Where hashes are not to be trusted a dry sweep counts beforehand how much
- * room that takes. If it is too little all the same, the list grows; if there is no
- * memory for that, the entry is lost and the index is out of memory from then on.
+ * The load factor is 0.84 before growing by a quarter and 0.672 after, so 8-byte slots cost 9.5
+ * to 11.9 bytes per entry. At that load, runs of full buckets are often longer than the reach.
+ * An entry without a free slot within reach therefore displaces others towards the end of the
+ * run, as in hopscotch hashing (Herlihy, Shavit, Tzafrir, DISC 2008). That fails only where the
+ * backlog exceeds 14 buckets, which for a uniform hash has a probability of about e^-37 per
+ * bucket. The entry then goes to the overflow list, which a lookup scans when all buckets
+ * within reach are full.
+ *
+ * The sweep of grow.c also puts entries that it cannot place at once (about one in a million)
+ * on that list, and places them at the end. The list is reserved before anything moves; for
+ * skewed hashes, a dry run counts how long it must be. If it is still too short it grows, and
+ * if that fails the entry is lost and all later insertions fail.
  */
 #include "store/index/place.h"
 
-#define PLACE_SEARCH 256u /* buckets after its home that are searched for a place */
+#define PLACE_SEARCH 256u /* buckets after the home that are searched for a free slot */
 
 void place_set_homes(struct index *index, uint64_t homes) {
   index->homes = homes;
@@ -61,8 +60,8 @@ bool place_put(struct index *index, uint64_t top, uint64_t id) {
   return false;
 }
 
-/* A slot after bucket p, in a run of full buckets, whose entry may move back to
- * p; *from is set to its bucket. */
+/* Finds a slot after bucket p, in its run of full buckets, whose entry may move back to p. Sets
+ * *from to its bucket. NULL if there is none. */
 static uint64_t *mover_back(const struct index *index, uint64_t p, uint64_t *from) {
   uint64_t end = index->homes + PLACE_SPARE;
   for (uint64_t q = p + 1; q < end && q - p < INDEX_REACH; q++) {
@@ -91,7 +90,8 @@ void place_close_hole(struct index *index, uint64_t p, uint64_t *hole) {
   *last = 0;
 }
 
-/* A slot before bucket p whose entry may move on to p, the farther the better. */
+/* Finds the earliest slot before bucket p whose entry may move forward to p. Sets *from to its
+ * bucket. NULL if there is none. */
 static uint64_t *mover_on(const struct index *index, uint64_t p, uint64_t *from) {
   for (uint64_t q = p - PLACE_SPARE; q < p; q++) {
     for (uint32_t i = 0; i < INDEX_SLOTS; i++) {

@@ -1,7 +1,7 @@
-/* place.h - an index as a table of places, and what to do when buckets are full.
+/* place.h - the layout of the hash index, and the placement of entries in full buckets.
  *
- * Below index.h, which looks entries up and is what stores use, and grow.c. The argument
- * for the arithmetic is at the top of index.c.
+ * This is the layer below index.h, which stores use, and grow.c. The top of index.c explains
+ * the arithmetic, the invariants and H, the kept hash bits, which the code calls `top`.
  */
 #ifndef CAIRN_STORE_INDEX_PLACE_H
 #define CAIRN_STORE_INDEX_PLACE_H
@@ -9,14 +9,14 @@
 #include "base/budget.h"
 
 #define INDEX_SLOTS 8u  /* per bucket, of eight bytes: one cache line */
-#define INDEX_REACH 15u /* buckets an entry may be in: its home and those after it */
+#define INDEX_REACH 15u /* buckets that an entry may be in: its home and the next 14 */
 #define INDEX_NONE  UINT64_MAX
 
 #define PLACE_SPARE   (INDEX_REACH - 1) /* buckets after the last home */
 #define PLACE_TOP     48u               /* bits of H */
-#define PLACE_ID_BASE 12u               /* id_bits less log2 of homes */
+#define PLACE_ID_BASE 12u               /* id_bits minus floor(log2 homes) */
 
-struct index_stray { /* an entry that found no place within reach */
+struct index_stray { /* an entry that found no slot within reach */
   uint64_t top;      /* the kept bits of its hash */
   uint64_t id;
 };
@@ -25,44 +25,44 @@ struct index {
   uint64_t (*bucket)[INDEX_SLOTS]; /* `homes` of them, and INDEX_REACH - 1 spare ones */
   uint64_t homes;
   uint32_t id_bits; /* low bits of a slot: id + 1; above them the tag */
-  bool wide;        /* the processor can do what INDEX_WIDE needs */
-  bool careful;     /* the hashes are not to be trusted to be uniform */
-  bool tight;       /* it grows by a sixth at a time: less memory, more work */
-  uint64_t entries; /* strays included */
-  uint64_t grow_at; /* entries */
-  uint64_t lost;    /* entries for which there was no memory while growing */
+  bool wide;        /* the processor has the instructions for INDEX_WIDE */
+  bool careful;     /* the hashes may be far from uniform */
+  bool tight;       /* grow by only a sixth at a time: less memory, more work */
+  uint64_t entries; /* including the overflow list */
+  uint64_t grow_at; /* the number of entries at which the table grows */
+  uint64_t lost;    /* entries dropped for lack of memory while growing */
   uint64_t n_strays, stray_capacity;
   struct index_stray *stray;
-  unsigned __int128 width; /* kept hashes per home, times 2^64 */
+  unsigned __int128 width; /* values of H per home, times 2^64 */
   struct budget *budget;
   enum budget_purpose purpose;
 };
 
-/* Sets the figures that follow from the number of homes. */
+/* Sets the number of homes and the members that depend on it. */
 void place_set_homes(struct index *, uint64_t homes);
 
-/* Room for that many strays in all. */
+/* Gives the overflow list a capacity of at least n. False if memory ran out. */
 bool place_reserve_strays(struct index *, uint64_t strays);
 
-/* Keeps an entry that has no place. If there is no memory for it, which can only be
- * while growing, it is lost. Then the index says permanently that memory ran out, and so
- * whoever misses the entry cannot take it for new. */
+/* Appends an entry to the overflow list. If memory runs out, which can only happen while
+ * growing, the entry is lost. All later insertions then fail, so the lost state is never
+ * reported as new. */
 void place_add_stray(struct index *, uint64_t top, uint64_t id);
 
-/* Strays that have found a place after all leave the list. */
+/* Moves overflow entries into the table where that has become possible. */
 void place_settle_strays(struct index *);
 
-/* Puts an entry into the first bucket that is not full; false: none in reach. */
+/* Puts an entry into the first bucket within reach that is not full; false if there is none. */
 bool place_put(struct index *, uint64_t top, uint64_t id);
 
-/* Moves entries on towards the end of a run until a place within reach is free, and puts
- * the entry there. False: not possible, or not looked for any farther. */
+/* Shifts entries towards the end of a run of full buckets until a slot within reach is free,
+ * and puts the entry there. False if that is impossible or the run is too long. */
 bool place_make(struct index *, uint64_t top, uint64_t id);
 
-/* Frees a slot of bucket p and moves back what had passed it (invariants 1, 2). */
+/* Frees a slot of bucket p, and moves later entries back to restore invariants 1 and 2. */
 void place_close_hole(struct index *, uint64_t p, uint64_t *hole);
 
-/* The bits of a hash that decide: the highest 48. */
+/* H: the highest 48 bits of a hash. The index ignores the rest. */
 static inline uint64_t index_top(uint64_t hash) {
   return hash >> 16;
 }
@@ -71,7 +71,7 @@ static inline uint64_t index_home(const struct index *index, uint64_t top) {
   return (uint64_t)((unsigned __int128)(top << 16) * index->homes >> 64);
 }
 
-/* The used slots of a bucket that is not full. */
+/* The number of used slots in a bucket that is not full. */
 static inline uint32_t index_used(const uint64_t *bucket) {
   uint32_t used = bucket[3] != 0 ? 4 : 0;
   used += bucket[used + 1] != 0 ? 2 : 0;
@@ -82,16 +82,17 @@ static inline uint64_t place_bytes(uint64_t homes) {
   return (homes + PLACE_SPARE) * INDEX_SLOTS * sizeof(uint64_t);
 }
 
-/* At most 2 below the least H whose home is this bucket. */
+/* A lower bound, at most 2 too low, on the H values with this home. */
 static inline uint64_t place_least_top(unsigned __int128 width, uint64_t home) {
   return (uint64_t)(width * home >> 64);
 }
 
-/* The least H that an entry in bucket p can have, nearly. */
+/* A lower bound on the H of any entry in bucket p. */
 static inline uint64_t place_base(unsigned __int128 width, uint64_t p) {
   return p <= PLACE_SPARE ? 0 : place_least_top(width, p - PLACE_SPARE);
 }
 
+/* Recovers an entry's H from its slot and the place_base() of its bucket. */
 static inline uint64_t place_top(uint64_t slot, uint32_t id_bits, uint64_t base) {
   uint64_t mask = UINT64_MAX >> id_bits;
   return base + (((slot >> id_bits) - base) & mask);

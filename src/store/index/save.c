@@ -1,4 +1,4 @@
-/* save.c - an index in a file, as it is in memory. */
+/* save.c - saves and loads an index verbatim. */
 #include "store/room/save.h"
 #include "store/index/index.h"
 
@@ -15,7 +15,7 @@ void index_save(const struct index *index, struct sink *sink) {
   sink_put(sink, index->bucket, place_bytes(index->homes));
 }
 
-/* The table of that many homes in place of the one that there is. */
+/* Resizes the table to this many homes, without moving entries. */
 static bool take_table(struct index *index, uint64_t homes) {
   uint64_t bytes = place_bytes(homes);
   uint64_t(*bucket)[INDEX_SLOTS] =
