@@ -1,4 +1,4 @@
-/* line.h - how values are kept in the lines of a table. See values.c. */
+/* line.h - the encoding of values in the 64-byte lines of a table. See values.c. */
 #ifndef CAIRN_STORE_VALUES_LINE_H
 #define CAIRN_STORE_VALUES_LINE_H
 
@@ -8,17 +8,17 @@
 
 enum {
   LINE = 64,
-  LINE_COUNT = LINE - 1, /* where a line's number of entries is */
-  LINE_REACH = 16,       /* lines in which an entry may be: home and after it */
+  LINE_COUNT = LINE - 1, /* offset of the byte that counts a line's entries */
+  LINE_REACH = 16,       /* lines that an entry may be in: its home and the next 15 */
   LINE_AWAY_BITS = 4
 };
 
-/* How values of `width` bits are kept in `homes` lines. */
+/* The layout of a table of `homes` home lines for values of `width` bits. */
 struct line_layout {
   uint64_t homes;
   uint32_t width;
-  uint32_t shift;     /* 64 - bits of a remainder */
-  uint32_t rest_bits; /* per slot */
+  uint32_t shift;     /* 64 minus the bits of a remainder */
+  uint32_t rest_bits; /* per slot: the remainder without its tag, and the distance from home */
   uint32_t slots;     /* per line */
 };
 
@@ -31,7 +31,7 @@ static inline struct line_layout line_layout(uint64_t homes, uint32_t width) {
   return l;
 }
 
-struct line_value { /* where a value belongs, and what is stored of it */
+struct line_value { /* a value's home line, and the part of it that is stored */
   uint64_t home, remainder;
 };
 
@@ -40,7 +40,7 @@ static inline struct line_value line_value(const struct line_layout *l, uint64_t
   return (struct line_value){(uint64_t)(product >> 64), (uint64_t)product >> l->shift};
 }
 
-/* The value again: the only one whose product has this home and remainder. */
+/* The inverse of line_value(): the only value with this home and remainder. */
 static inline uint64_t line_back(const struct line_layout *l, struct line_value v) {
   uint64_t step = l->homes << (64 - l->width);
   unsigned __int128 product = (unsigned __int128)v.home << 64 | v.remainder << l->shift;
@@ -75,13 +75,14 @@ static inline uint64_t line_remainder(const struct line_layout *l, const uint8_t
   return line_rest(l, line, slot) >> LINE_AWAY_BITS << 8 | line[slot];
 }
 
+/* How many lines after its home the entry in this slot is. */
 static inline uint32_t line_away(const struct line_layout *l, const uint8_t *line,
                                  uint32_t slot) {
   return line_rest(l, line, slot) & (LINE_REACH - 1);
 }
 
-/* Which slots in use have this tag: bit i for slot i. Eight bytes are compared at a
- * time, and the signs of those that are equal are gathered by one multiplication. */
+/* A bit for each used slot that has this tag. Eight tags are compared at a time, and one
+ * multiplication gathers the results. */
 static inline uint64_t line_hits(const struct line_layout *l, const uint8_t *line,
                                  uint64_t tag) {
   const uint64_t low = UINT64_C(0x7F7F7F7F7F7F7F7F);

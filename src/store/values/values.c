@@ -1,30 +1,30 @@
-/* values.c - a set of hashes in lines, of which only some bits are kept, and not even these.
+/* values.c - the quotienting hash table behind hash compaction.
  *
- * The set is a quotienting table (Cleary, "Compact hash tables using bidirectional linear
- * probing", 1984): where a value is determines its high bits, so only the others, the
- * remainder, are stored, and 40 bits of a million values take 3 to 4 bytes.
+ * The position of a value determines its high bits, so only the others, the remainder, are
+ * stored (Cleary, "Compact hash tables using bidirectional linear probing", 1984). Among a
+ * million values, one of 40 bits takes 3 to 4 bytes.
  *
- * A line of 64 bytes holds, one after the other, a tag of 8 bits per slot, the rest
- * per slot, and the number of slots in use. A value t (its bits on top of 64) has
- * the home floor(t * homes / 2^64); the fraction that is cut off, its highest
- * `width - floor(log2 homes)` bits, is the remainder: values of one home differ in
- * the product by at least homes * 2^(64 - width), so their remainders differ. The
- * tag is the remainder's low byte; the rest is what is above it, and four bits that
- * say how many lines after its home the entry is. A full line passes an entry on
- * to the next; whoever is further from home stays (Celis, "Robin Hood hashing",
- * 1986), which keeps distances short at nine tenths full. Nothing is ever removed,
- * so an entry is at home or after full lines only.
+ * A value t, left-aligned in 64 bits, has the home floor(t * homes / 2^64). Its remainder is
+ * the highest `width - floor(log2 homes)` bits of the fraction that the floor cuts off. The
+ * products of two values differ by at least homes * 2^(64 - width), so values with the same
+ * home have different remainders.
  *
- * The order of values is the order of homes, so the table grows in place: from the
- * last line to the first, all entries move up. In the same way, from the first line
- * to the last, all values give up low bits when the table is to get narrower: the lines
- * then have more slots.
+ * A line of 64 bytes holds an 8-bit tag per slot, then a "rest" per slot, then the number of
+ * used slots. The tag is the remainder's low byte. The rest holds its other bits, and four bits
+ * for the entry's distance from home in lines. A full line passes an entry on to the next,
+ * keeping the one that is further from home (Celis, "Robin Hood hashing", 1986), so distances
+ * stay short at a load of nine tenths. Nothing is removed, so all lines from an entry's home up
+ * to its own line are full.
+ *
+ * Homes are monotone in the value, so the table grows in place: one pass from the last line to
+ * the first moves all entries up. Narrowing is a similar pass from the first line to the last,
+ * after which lines have more slots.
  */
 #include "store/values/values.h"
 
 enum {
-  SAVED = 18 * LINE_REACH, /* lines from which entries may not move up beyond others */
-  GIVE = 1 << 14 /* bytes given back at once: what comes after this set waits for them */
+  SAVED = 18 * LINE_REACH, /* the first lines, which are copied aside during growth */
+  GIVE = 1 << 14           /* bytes freed at once; small, because the next store needs them */
 };
 
 static size_t table_bytes(uint64_t homes) {
@@ -45,7 +45,7 @@ bool values_open(struct values *s, struct budget *budget, uint32_t width) {
   return s->lines != NULL;
 }
 
-/* Room for the lines of N homes, with what there is. */
+/* Resizes the memory for this many homes, keeping its contents. */
 static bool map_lines(struct values *s, uint64_t homes) {
   size_t bytes = table_bytes(homes);
   uint8_t *lines =
@@ -61,7 +61,7 @@ void values_close(struct values *s) {
   budget_unmap(s->budget, BUDGET_STORE, s->lines, s->bytes);
 }
 
-/* The slot of a full line whose entry has come the least far. */
+/* The slot of a full line whose entry is closest to its home. */
 static uint32_t nearest(const struct line_layout *l, const uint8_t *line) {
   uint32_t best = 0, least = LINE_REACH;
   for (uint32_t i = 0; i < l->slots; i++) {
@@ -74,6 +74,8 @@ static uint32_t nearest(const struct line_layout *l, const uint8_t *line) {
   return best;
 }
 
+/* Robin Hood insertion. An entry that is pushed out of reach goes to the overflow list; if that
+ * is full, it is lost and the set is marked broken. */
 static void place(struct values *s, uint64_t t) {
   const struct line_layout *l = &s->layout;
   struct line_value v = line_value(l, t);
@@ -103,7 +105,8 @@ void values_add(struct values *s, uint64_t t) {
   s->entries++;
 }
 
-/* Takes the entries of line `at` in layout `from` and places them anew. */
+/* Reinserts the entries of line `at` of the old layout `from`, dropping values that have
+ * merged. */
 static void move_line(struct values *s, const struct line_layout *from, const uint8_t *line,
                       uint64_t at) {
   for (uint32_t i = 0; i < line[LINE_COUNT]; i++) {
@@ -128,11 +131,10 @@ static void move_strays(struct values *s) {
       place(s, stray[i] & s->kept);
 }
 
-/* One of `part` more lines, part being at most VALUES_FINE. Entries of a line beyond the first
- * SAVED do not move to lines before it: one at most LINE_REACH - 1 lines from home moves by a
- * part of its home's number, and from (SAVED - LINE_REACH + 1) / VALUES_FINE, which is 17, some
- * is lost where the number of lines is no multiple of VALUES_FINE (at SAVED lines a seventeenth
- * is still 16). False, and nothing changed, if memory ran out. */
+/* Entries beyond the first FRONT_LINES lines never move to a lower line, which is still unread.
+ * An entry is at most LINE_REACH - 1 lines from its home, and the home moves up by at least
+ * (FRONT_LINES - LINE_REACH + 1) / VALUES_MAX_DIVISOR = 17. Rounding the number of new lines
+ * down can reduce the step to a seventeenth, which is still 16 lines. */
 bool values_grow(struct values *s, uint32_t part) {
   struct line_layout old = s->layout,
                      new = line_layout(old.homes + old.homes / part, old.width);
@@ -157,9 +159,8 @@ bool values_grow(struct values *s, uint32_t part) {
   return true;
 }
 
-/* Gives up bits until a line has a sixth more slots, in the same memory. A line that
- * was dealt with takes more entries than it did, so the entries of the first n lines
- * find places among them. False if too few bits would be left to be worth it. */
+/* A converted line holds more entries than before, so the entries of the first n lines fit
+ * among these n, and none is put into a line that still has the old layout. */
 bool values_narrow(struct values *s, uint32_t least) {
   struct line_layout old = s->layout, new = old;
   uint8_t line[LINE + 8];
@@ -186,8 +187,8 @@ bool values_press(struct values *s) {
   return true;
 }
 
-/* From the last line to the first, so that the numbers descend (but for those that were
- * passed on), and the memory of those listed can go on the way. */
+/* Goes from the last line to the first, so that the values roughly descend and the table can be
+ * freed from its end. */
 uint32_t values_list(const struct values *s, uint64_t *cursor, uint64_t *t, uint32_t most) {
   const struct line_layout *l = &s->layout;
   uint64_t lines = l->homes + LINE_REACH - 1;
@@ -205,7 +206,7 @@ uint32_t values_list(const struct values *s, uint64_t *cursor, uint64_t *t, uint
   return n;
 }
 
-/* Lines go once there are enough. */
+/* Shrinks the table once at least RELEASE_BYTES can be freed. */
 void values_release(struct values *s, uint64_t cursor) {
   uint64_t lines = s->layout.homes + LINE_REACH - 1;
   uint64_t left = cursor < lines ? lines - cursor : 0;
@@ -217,7 +218,7 @@ void values_release(struct values *s, uint64_t cursor) {
   s->bytes = needs;
 }
 
-/* The line and slot where a value is found first, or UINT64_MAX. */
+/* The position (line * LINE + slot) at which a lookup finds the value, or UINT64_MAX. */
 static uint64_t find_slot(const struct values *s, uint64_t t) {
   const struct line_layout *l = &s->layout;
   struct line_value v = line_value(l, t);

@@ -1,7 +1,7 @@
-/* values.h - a set of numbers of up to 64 bits that keeps only some of their highest.
+/* values.h - a compact set of 64-bit hashes, of which only the highest bits are kept.
  *
- * Numbers are only added, and at last given up, all of them. They should be distributed
- * evenly: hashes. See values.c.
+ * Values cannot be removed, except by draining the whole set. They should be uniformly
+ * distributed. See values.c.
  */
 #ifndef CAIRN_STORE_VALUES_VALUES_H
 #define CAIRN_STORE_VALUES_VALUES_H
@@ -14,60 +14,60 @@
 
 enum {
   VALUES_MOST_WIDTH = 64,
-  VALUES_LEAST_HOMES = 112, /* two pages; at least 64, for rests are read as one word each */
-  VALUES_FINE = 16,         /* the smallest part to grow by */
+  VALUES_LEAST_HOMES = 112, /* two pages; at least 64, so that a slot's rest fits a word */
+  VALUES_FINE = 16,         /* the smallest growth step is 1/16 */
   VALUES_STRAYS = 64
 };
 
 struct values {
   struct budget *budget;
   struct line_layout layout;
-  uint8_t *lines; /* homes + LINE_REACH - 1 */
+  uint8_t *lines; /* homes + LINE_REACH - 1 lines */
   size_t bytes;
-  uint64_t entries; /* strays included */
-  uint64_t grow_at; /* entries */
+  uint64_t entries; /* including the overflow list */
+  uint64_t grow_at; /* the number of entries at which the table counts as full */
   uint64_t kept;    /* mask of the bits that are kept */
-  bool draining;    /* numbers are being given up, for good */
-  bool broken;      /* entries found no place: nothing more can be added */
+  bool draining;    /* values_release() has been called */
+  bool broken;      /* an entry was lost, so nothing more may be added */
   uint32_t n_strays;
-  uint64_t stray[VALUES_STRAYS]; /* numbers that found no place within reach */
+  uint64_t stray[VALUES_STRAYS]; /* values that found no slot within reach */
 };
 
-/* False if the budget is exhausted, and then there is nothing to close. */
+/* False if the budget is exhausted; there is then nothing to close. */
 bool values_open(struct values *, struct budget *, uint32_t width);
 void values_close(struct values *);
 
-/* Adds a number that is not there. Only its kept bits may be set, here and below. */
+/* Adds a value that is not in the set. In all functions, `t` must be masked with `kept`. */
 void values_add(struct values *, uint64_t t);
-/* Whether there must be more room before a number is added. */
+/* Whether the capacity must be raised before a value is added. */
 static inline bool values_is_full(const struct values *v) {
   return v->entries >= v->grow_at || v->n_strays == VALUES_STRAYS;
 }
-/* One of `part` more lines, part being at most VALUES_FINE. False, and nothing changed, if
- * memory ran out. */
+/* Grows the table by 1/part, with part at most VALUES_MAX_DIVISOR. False, and nothing changes,
+ * if memory ran out or there would be too many homes for the width. */
 bool values_grow(struct values *, uint32_t part);
-/* Gives up bits until a line has a sixth more slots, in the same memory. Numbers may become
- * one. False, and nothing changed, if fewer than `least` bits would be left. */
+/* Drops low bits until a line has a sixth more slots, in the same memory. Values may merge.
+ * False, and nothing changes, if fewer than `min_width` bits would be left. */
 bool values_narrow(struct values *, uint32_t least);
-/* Room for some more in the same memory, which makes the table slow; false if there is none. */
+/* Allows some more entries in the same memory, at the cost of speed. False at a load of 95
+ * percent, or if the overflow list is full. */
 bool values_press(struct values *);
 
-/* The numbers from *cursor on, which is 0 at first and goes on: at most `most`, which is at
- * least as many as a line has slots. Returns how many; 0: there are no more. */
+/* Iterates over the values; *cursor starts at 0. Writes at most `max` values, which must be at
+ * least the slots of a line. Returns the count, or 0 at the end. */
 uint32_t values_list(const struct values *, uint64_t *cursor, uint64_t *t, uint32_t most);
-/* Gives up for good what was listed up to this cursor, and its memory bit by bit. After that
- * there is only listing from there on, this and closing. */
+/* Discards the values listed up to this cursor, and gradually frees their memory. Afterwards
+ * the set can only be listed from there on, released further and closed. */
 void values_release(struct values *, uint64_t cursor);
 
-/* A sentence that names the first broken invariant, or NULL. */
+/* A description of the first broken invariant, or NULL. */
 const char *values_check(const struct values *);
 
-/* Loading is into a set that was just opened. `fixed`: the width must be its own. False if
- * memory ran out or the sink refused. */
+/* The set to load into must be freshly opened. With `fixed`, the saved width must equal its
+ * own. Loading returns false if memory ran out or the file was refused. */
 void values_save(const struct values *, struct sink *);
 bool values_load(struct values *, struct sink *, bool fixed);
 
-/* Is it there? */
 static inline bool values_has(const struct values *set, uint64_t t) {
   const struct line_layout *l = &set->layout;
   struct line_value v = line_value(l, t);
