@@ -1,30 +1,27 @@
 /* cleary.c - a compact hash table of 64-byte buckets that grows in place.
  *
- * Quotienting (Knuth, volume 3, section 6.4, exercise 13; Cleary, Compact hash
- * tables using bidirectional linear probing, 1984): where an entry is determines part of
- * its key, so that part need not be kept. Here with buckets, any number of them,
- * and order-preserving places, as index.c has them and argues for them:
+ * With quotienting (Knuth, volume 3, section 6.4, exercise 13; Cleary, Compact hash tables
+ * using bidirectional linear probing, 1984), an entry's position determines part of its key,
+ * which therefore need not be stored. As in index/index.c, there is any number of buckets, and
+ * homes preserve order:
  *   home   floor(order * homes / 2^total_bits), monotone in the order
  *   slot   v + 1 in `width` bits, v being, from the low end, the order modulo 2^T
  *          (T = order_bits), a and b; zero: free. b is always less than
  *          2^b_bits - 1, so v + 1 fits.
- * An entry is in its home or, after full buckets only, at most REACH - 1 farther
- * on. So the orders of bucket p's entries come from an interval of at most
- * ceil(REACH * 2^total_bits / homes) numbers, and 2^T is no less than that. What a
- * key costs is therefore its bits, less the log of the number of homes, and four
- * for the reach. Doubling the table takes a bit from every slot.
+ * An entry is in its home bucket or one of the next SLOTS_REACH - 1 ("within reach"). So the
+ * orders in one bucket come from an interval of at most ceil(SLOTS_REACH * 2^total_bits /
+ * homes) numbers, and 2^T is at least that. A key thus costs its own bits, minus log2 of the
+ * number of homes, plus four for the reach. Doubling the table saves a bit in every slot.
  *
- * In a bucket first come the low 16 bits of all slots, then the other bits of each,
- * then the opaque bits of each. A look-up compares the 16-bit parts at once, by
- * vector instructions, and takes out single bits only of those that are equal: so
- * slots may have any width, and a bucket as many of them as fit. Slots are as wide as
- * their number allows, which leaves room for a and b to widen.
+ * A bucket holds the low 16 bits of all slots, then their remaining bits, then their opaque
+ * bits. A lookup compares all 16-bit parts at once with vector instructions, and extracts the
+ * remaining bits only for matches. So slots may have any width, and a bucket holds as many as
+ * fit. Slots are as wide as their number allows, which leaves spare bits for a and b to grow.
  *
- * How the set grows is in grow.c; where an entry goes, in settle.c; how slots
- * are read and written, in slots.h.
+ * grow.c grows the set, settle.c places entries, and slots.h reads and writes slots.
  *
- * Invariants: (1) the used slots of a bucket come first; (2) all buckets between an
- * entry's home and its place are full; (3) all buckets within reach of a stray
+ * Invariants: (1) the used slots of a bucket come first; (2) all buckets from an entry's home
+ * up to its own bucket, exclusive, are full; (3) all buckets within reach of an overflow entry
  * are full.
  */
 #include "store/cleary/cleary.h"
@@ -67,8 +64,8 @@ static inline bool same_key(struct cleary_key x, struct cleary_key y) {
 }
 
 struct cleary_place {
-  uint8_t *bucket; /* NULL: a stray */
-  uint64_t slot;   /* or the stray's number */
+  uint8_t *bucket; /* NULL: the entry is in the overflow list */
+  uint64_t slot;   /* its index in the bucket or the list */
   uint64_t p;
 };
 
@@ -186,7 +183,7 @@ bool cleary_each(const struct cleary *set,
   return true;
 }
 
-/* Full buckets in a row that end before bucket p. */
+/* The length of the run of full buckets just before bucket p, up to SLOTS_REACH + 1. */
 static uint64_t full_before(const struct cleary *set, uint64_t p) {
   uint64_t n = 0;
   while (n < p && n <= SLOTS_REACH && slots_full(&set->layout, slots_bucket(set, p - n - 1)))

@@ -1,22 +1,21 @@
-/* grow.c - a cleary set grows, and its slots widen, by one sweep over itself.
+/* grow.c - grows a Cleary set, or widens its slots, in place.
  *
- * The sweep goes from the last bucket down, with a window of new buckets whose fill is
- * counted in a ring; grow.c says why what is written there has been read. What a
- * sweep cannot place at once becomes a stray, in a list that is looked at when all
- * buckets in reach are full. A dry sweep counts the strays beforehand, since a sweep
- * cannot be undone half-way. If room is too little all the same, the list grows; if
- * there is no memory for that, the entry is lost and the set is out of memory from
- * then on.
+ * One sweep moves the entries from the last bucket down, into a window of new buckets whose
+ * used slots are counted in a ring. index/grow.c explains why only buckets that have been read
+ * are overwritten. An entry that cannot be placed at once goes to the overflow list. A sweep
+ * cannot be undone half-way, so a dry run first counts these entries and the list is reserved.
+ * If it is still too short it grows, and if that fails the entry is lost and all later
+ * insertions fail.
  */
 #include "store/cleary/grow.h"
 
 #include "store/cleary/settle.h"
 #include "store/cleary/slots.h"
 
-#define GROW_LARGE (10 * BUDGET_HUGE) /* from here on whole huge pages */
-#define GROW_RING  256u               /* counts of the window, a power of two */
-/* At most that many times the homes: then what 16 old buckets lead to, and the reach, fit
- * the ring. No more than 8 times is ever asked for. */
+#define GROW_LARGE (10 * BUDGET_HUGE) /* from this size on, use whole huge pages */
+#define GROW_RING  256u               /* counters for the window; a power of two */
+/* The largest growth factor at which the new homes of 16 old buckets, plus the reach, fit the
+ * ring. No caller asks for more than 8. */
 #define GROW_MOST  12u
 
 #define GROW_INLINE static inline __attribute__((always_inline))
@@ -25,10 +24,10 @@
 struct sweep {
   struct cleary *set;
   struct cleary_layout old;
-  uint64_t front;          /* the first N buckets wait */
+  uint64_t front;          /* entries of the buckets below this are moved last */
   uint64_t low;            /* the window of buckets being filled begins here */
-  uint64_t strays;         /* a dry sweep counts them */
-  uint8_t fill[GROW_RING]; /* of bucket b at b modulo GROW_RING */
+  uint64_t strays;         /* counted by a dry run, which moves nothing */
+  uint8_t fill[GROW_RING]; /* used slots of bucket b, at b modulo GROW_RING */
 };
 
 static void start_sweep(struct sweep *s, struct cleary *set, const struct cleary_layout *old) {
@@ -40,8 +39,8 @@ static void start_sweep(struct sweep *s, struct cleary *set, const struct cleary
                       .low = slots_buckets(&set->layout)};
 }
 
-/* Opens the window down to bucket `low`. A bucket that opens is cleared: all that it held has
- * been read. */
+/* Extends the window down to bucket `low`, clearing the buckets that enter it. Their old
+ * entries have already been read. */
 static inline void move_window(struct sweep *s, uint64_t low, bool dry) {
   while (s->low > low) {
     s->fill[--s->low % GROW_RING] = 0;
@@ -50,8 +49,8 @@ static inline void move_window(struct sweep *s, uint64_t low, bool dry) {
   }
 }
 
-/* `set` in this and the next: a copy of the sweep's, so that the compiler knows that writing an
- * entry does not change the layout. */
+/* Places one entry. Here and in sweep_bucket(), `set` is a copy of s->set, so that the compiler
+ * knows that writing an entry does not change the layout. */
 GROW_INLINE void sweep_entry(struct sweep *s, const struct cleary *set,
                              const struct cleary_entry *entry, bool dry) {
   uint64_t home = slots_home(set, entry->key.order);
@@ -71,7 +70,7 @@ GROW_INLINE void sweep_entry(struct sweep *s, const struct cleary *set,
     cleary_add_stray(s->set, entry);
 }
 
-/* Moves the entries of bucket p (its contents, not the place they came from). */
+/* Moves the entries of bucket p of the old layout `l`. */
 GROW_INLINE void sweep_bucket(struct sweep *s, const struct cleary *set,
                               const struct cleary_layout *l, uint64_t p, bool dry) {
   uint8_t copy[SLOTS_BUCKET + 8];
@@ -93,7 +92,8 @@ GROW_INLINE void sweep_down(struct sweep *s, bool dry) {
     sweep_bucket(s, &set, &old, p, dry);
 }
 
-/* The first buckets: all are read before any is written, and wait as strays. */
+/* Moves the entries of the first buckets. All must be read before any is written, so they pass
+ * through the overflow list. */
 static void sweep_front(struct sweep *s) {
   struct cleary *set = s->set;
   const struct cleary_layout *l = &s->old;
@@ -118,7 +118,7 @@ void cleary_spread(struct cleary *set, const struct cleary_layout *old) {
   sweep_front(&s);
 }
 
-/* Gives back room for strays that was taken for a sweep. */
+/* Shrinks the overflow list again after a sweep. */
 static void trim_strays(struct cleary *set) {
   uint64_t capacity = set->n_strays + set->n_strays / 2;
   if (capacity == 0) {
@@ -137,7 +137,7 @@ static void trim_strays(struct cleary *set) {
   }
 }
 
-/* Takes room for the strays that a sweep to this layout makes. */
+/* Reserves the overflow entries that a sweep to this layout produces. */
 static bool prepare_strays(struct cleary *set, const struct cleary_layout *layout) {
   struct cleary next = *set;
   struct sweep s;
@@ -152,7 +152,8 @@ static uint64_t round_size(uint64_t bytes) {
   return (bytes + unit - 1) / unit * unit;
 }
 
-/* Grows to that many bytes, with room for values of that many bits. */
+/* Grows the table to this size, with these widths of a and b. False if the step is out of range
+ * or memory ran out. */
 static bool grow_to(struct cleary *set, uint64_t bytes, uint32_t a_bits, uint32_t b_bits) {
   struct cleary_layout old = set->layout;
   struct cleary_layout layout = slots_layout(set, slots_homes(bytes), a_bits, b_bits);
@@ -188,7 +189,7 @@ bool cleary_make_room(struct cleary *set) {
   return true;
 }
 
-/* Gives the values other widths within the slots as they are. */
+/* Re-encodes all entries with new widths of a and b, in slots of unchanged width. */
 static void relay(struct cleary *set, uint32_t a_bits, uint32_t b_bits) {
   struct cleary_layout old = set->layout;
   set->layout.a_bits = a_bits;
@@ -210,7 +211,7 @@ bool cleary_widen(struct cleary *set, struct cleary_key key) {
     relay(set, a_bits, b_bits);
     return true;
   }
-  /* As many buckets more as there are fewer slots in each, and a fifteenth. */
+  /* Add buckets to make up for the fewer slots in each, and then a fourteenth more. */
   uint64_t bytes = slots_bytes(l->homes);
   struct cleary_layout next = slots_layout(set, l->homes, a_bits, b_bits);
   uint64_t needed = bytes * l->slots / next.slots;

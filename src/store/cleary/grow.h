@@ -1,20 +1,20 @@
-/* grow.h - making a cleary set larger in place. Private to this folder. */
+/* grow.h - grows a Cleary set in place. Private to this folder. */
 #ifndef CAIRN_STORE_CLEARY_GROW_H
 #define CAIRN_STORE_CLEARY_GROW_H
 
 #include "store/cleary/set.h"
 
-/* Makes room for one more entry: by a fifth, if memory does not allow that by a
- * fifteenth, and else by filling the table up to 95 percent. False: memory ran out, and
- * nothing changed or entries are lost. */
+/* Raises the capacity: grows by a fifth, or by a fourteenth if memory is short, or else lets
+ * the table fill up to 95 percent. False if memory ran out; then either nothing has changed or
+ * entries were lost. */
 bool cleary_make_room(struct cleary *);
 
-/* Makes slots wide enough for a key. Values that grew will grow on, so what a slot has
- * left goes to them as they come. False as above. */
+/* Widens the fields for a and b so that the key fits. Spare bits of a slot are assigned only
+ * when a key needs them, since either field may be the next to grow. Fails like the above. */
 bool cleary_widen(struct cleary *, struct cleary_key);
 
-/* Spreads the entries over the set's layout, which is already the larger one, as is its
- * memory; they are as `old` says. Strays that there is no memory for are lost. */
+/* Redistributes the entries from the layout `old`. The set already has its new layout and
+ * memory. Overflow entries for which there is no memory are lost. */
 void cleary_spread(struct cleary *, const struct cleary_layout *old);
 
 #endif

@@ -1,4 +1,4 @@
-/* save.c - a cleary set in a file, as it is in memory. */
+/* save.c - saves and loads a Cleary set verbatim. */
 #include "store/room/save.h"
 #include "store/cleary/cleary.h"
 #include "store/cleary/slots.h"
@@ -17,7 +17,7 @@ void cleary_save(const struct cleary *set, struct sink *sink) {
   sink_put(sink, set->memory, slots_bytes(set->layout.homes));
 }
 
-/* The memory of a layout in place of the one that there is. */
+/* Resizes the table for this layout, without moving entries. */
 static bool take_memory(struct cleary *set, const struct cleary_layout *layout) {
   uint64_t bytes = slots_bytes(layout->homes);
   uint8_t *memory = budget_remap(set->budget, set->purpose, set->memory,

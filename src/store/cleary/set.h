@@ -1,4 +1,4 @@
-/* set.h - what a cleary set consists of, for the files below cleary.c. */
+/* set.h - the data structures of a Cleary set. See cleary.h and cleary.c. */
 #ifndef CAIRN_STORE_CLEARY_SET_H
 #define CAIRN_STORE_CLEARY_SET_H
 
@@ -15,10 +15,10 @@ struct cleary_entry {
 
 /* How entries are laid out in memory, which changes as the set grows. */
 struct cleary_layout {
-  uint64_t homes;      /* buckets that an order may lead to */
+  uint64_t homes;      /* buckets that can be the home of an order */
   uint32_t slots;      /* per bucket */
   uint32_t width;      /* bits of a slot, without the opaque ones */
-  uint32_t order_bits; /* low bits of the order that are kept */
+  uint32_t order_bits; /* low bits of the order that are stored */
   uint32_t a_bits, b_bits;
 };
 
@@ -27,13 +27,14 @@ struct cleary {
   struct cleary_layout layout;
   uint32_t total_bits; /* of `order` */
   uint32_t extra_bits;
-  uint64_t entries; /* strays included */
+  uint64_t entries; /* including the overflow list */
+  /* The number of entries at which the table grows. */
   uint64_t grow_at;
-  uint64_t lost;       /* entries for which there was no memory while growing */
-  uint64_t taken;      /* buckets taken from the end, for good */
-  uint64_t given_back; /* bytes of them */
+  uint64_t lost;       /* entries dropped for lack of memory while growing */
+  uint64_t taken;      /* buckets at the end that cleary_release() has discarded */
+  uint64_t given_back; /* bytes of those that have been freed */
   uint64_t n_strays, stray_capacity;
-  struct cleary_entry *stray; /* entries that found no place within reach */
+  struct cleary_entry *stray; /* entries that found no slot within reach */
   struct budget *budget;
   enum budget_purpose purpose;
 };

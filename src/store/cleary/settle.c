@@ -1,14 +1,14 @@
-/* settle.c - where an entry of a cleary set goes, and what moves when one leaves.
+/* settle.c - inserts entries into the buckets of a Cleary set, and removes them.
  *
- * The first bucket in reach that is not full; or one that entries farther on make free by
- * moving on themselves; or else the list of strays. The invariants are at the top of
- * cleary.c.
+ * An entry goes to the first bucket within reach that is not full. If there is none, other
+ * entries are displaced to free a slot, and if that fails it goes to the overflow list. The
+ * invariants are at the top of cleary.c.
  */
 #include "store/cleary/settle.h"
 
 #include "store/cleary/slots.h"
 
-#define SETTLE_SEARCH 256u /* buckets after its home that are searched for a place */
+#define SETTLE_SEARCH 256u /* buckets after the home that are searched for a free slot */
 
 static void clear_slot(struct cleary *set, uint64_t p, uint32_t i) {
   slots_write(&set->layout, slots_bucket(set, p), i, 0);
@@ -38,7 +38,7 @@ void cleary_add_stray(struct cleary *set, const struct cleary_entry *entry) {
   set->stray[set->n_strays++] = *entry;
 }
 
-/* Puts an entry into the first bucket that is not full; false: none in reach. */
+/* Puts an entry into the first bucket within reach that is not full; false if there is none. */
 static bool place_entry(struct cleary *set, const struct cleary_entry *entry) {
   uint64_t home = slots_home(set, entry->key.order);
   for (uint64_t p = home; p < home + SLOTS_REACH; p++) {
@@ -51,7 +51,7 @@ static bool place_entry(struct cleary *set, const struct cleary_entry *entry) {
   return false;
 }
 
-/* Looks through the slots of bucket q for an entry whose home is in [low, high]. */
+/* Finds an entry of bucket q whose home is in [low, high]. */
 static bool find_mover(const struct cleary *set, uint64_t q, uint64_t low, uint64_t high,
                        struct cleary_entry *mover, uint32_t *slot) {
   uint32_t used = slots_used(&set->layout, slots_bucket(set, q));
@@ -64,7 +64,7 @@ static bool find_mover(const struct cleary *set, uint64_t q, uint64_t low, uint6
   return false;
 }
 
-/* An entry after bucket p, in a run of full buckets, that may move back to p. */
+/* Finds an entry after bucket p, in its run of full buckets, that may move back to p. */
 static bool mover_back(const struct cleary *set, uint64_t p, struct cleary_entry *mover,
                        uint64_t *from, uint32_t *slot) {
   uint64_t end = slots_buckets(&set->layout);
@@ -94,7 +94,7 @@ void cleary_close_hole(struct cleary *set, uint64_t p, uint32_t hole) {
   clear_slot(set, p, last);
 }
 
-/* An entry before bucket p that may move on to p, the farther the better. */
+/* Finds the earliest entry before bucket p that may move forward to p. */
 static bool mover_on(const struct cleary *set, uint64_t p, struct cleary_entry *mover,
                      uint64_t *from, uint32_t *slot) {
   for (uint64_t q = p - SLOTS_SPARE; q < p; q++) {
@@ -105,8 +105,9 @@ static bool mover_on(const struct cleary *set, uint64_t p, struct cleary_entry *
   return false;
 }
 
-/* Moves entries on towards the end of a run until a place within reach is free
- * (as in hopscotch hashing). False: not possible, or not looked for any farther. */
+/* Shifts entries towards the end of a run of full buckets until a slot within reach is free, as
+ * in hopscotch hashing, and puts the entry there. False if that is impossible or the run is too
+ * long. */
 static bool make_place(struct cleary *set, const struct cleary_entry *entry) {
   uint64_t home = slots_home(set, entry->key.order), p = home + SLOTS_REACH;
   uint64_t end = home + SETTLE_SEARCH, from;

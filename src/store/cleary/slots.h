@@ -1,7 +1,6 @@
-/* slots.h - buckets of slots of any width: where the entries of a cleary set are.
+/* slots.h - reads and writes the variable-width slots in the buckets of a Cleary set.
  *
- * Below cleary.c, which looks entries up and is what stores use, and grow.c. The
- * argument for the arithmetic is at the top of cleary.c.
+ * The top of cleary.c explains the encoding and the arithmetic.
  */
 #ifndef CAIRN_STORE_CLEARY_SLOTS_H
 #define CAIRN_STORE_CLEARY_SLOTS_H
@@ -19,7 +18,7 @@
 #define SLOTS_BUCKET 64u /* bytes */
 #define SLOTS_REACH  15u /* buckets an entry may be in */
 #define SLOTS_SPARE  (SLOTS_REACH - 1)
-#define SLOTS_BEHIND 1u /* unused buckets at the end, for whole words */
+#define SLOTS_BEHIND 1u /* unused buckets at the end, for whole-word accesses */
 #define SLOTS_PAGE   4096u
 #define SLOTS_TAG    16u
 
@@ -39,7 +38,7 @@ static inline uint64_t slots_mask(uint32_t bits) {
   return bits == 0 ? 0 : UINT64_MAX >> ((64 - bits) & 63);
 }
 
-/* Figures for that many homes and for values of that many bits. */
+/* The layout for this many homes and these widths of a and b. */
 static inline struct cleary_layout slots_layout(const struct cleary *set, uint64_t homes,
                                                 uint32_t a_bits, uint32_t b_bits) {
   struct cleary_layout l = {.homes = homes, .a_bits = a_bits, .b_bits = b_bits};
@@ -55,12 +54,13 @@ static inline struct cleary_layout slots_layout(const struct cleary *set, uint64
   return l;
 }
 
+/* The number of entries at a load of `percent`. */
 static inline uint64_t slots_load(const struct cleary_layout *l, uint32_t percent) {
   return l->homes * l->slots / 100 * percent + l->homes * l->slots % 100 * percent / 100;
 }
 
-/* Bits [from, from + bits) of a bucket; bits <= 64, and at most 57 if they start
- * within a byte. */
+/* Reads bits [from, from + bits) of a bucket: at most 64, or 57 if they do not start at a byte
+ * boundary. */
 static inline uint64_t slots_read_bits(const uint8_t *bucket, uint32_t from, uint32_t bits) {
   uint64_t word;
   memcpy(&word, bucket + from / 8, 8);
@@ -95,7 +95,7 @@ static inline void slots_write(const struct cleary_layout *l, uint8_t *bucket, u
   slots_write_bits(bucket, l->slots * SLOTS_TAG + i * rest, rest, value >> SLOTS_TAG);
 }
 
-/* The opaque bits go in two halves, each of which fits a word wherever it starts. */
+/* The opaque bits are accessed in two halves, each of which fits a word at any bit offset. */
 static inline uint64_t slots_read_extra(const struct cleary *set, const struct cleary_layout *l,
                                         const uint8_t *bucket, uint32_t i) {
   uint32_t bits = set->extra_bits, low = bits / 2, from = l->slots * l->width + i * bits;
@@ -119,12 +119,12 @@ static inline uint64_t slots_home(const struct cleary *set, uint32_t order) {
   return (uint64_t)order * set->layout.homes >> set->total_bits;
 }
 
-/* The least order whose home is this one or farther on. */
+/* The smallest order whose home is this one or a later one. */
 static inline uint64_t slots_least_order(uint32_t total_bits, uint64_t homes, uint64_t home) {
   return ((home << total_bits) + homes - 1) / homes;
 }
 
-/* The least order that an entry in bucket p can have. */
+/* The smallest order that an entry in bucket p can have. */
 static inline uint64_t slots_base(uint32_t total_bits, uint64_t homes, uint64_t p) {
   return p <= SLOTS_SPARE ? 0 : slots_least_order(total_bits, homes, p - SLOTS_SPARE);
 }
@@ -133,13 +133,14 @@ static inline bool slots_fit(const struct cleary_layout *l, struct cleary_key ke
   return (uint64_t)key.a >> l->a_bits == 0 && key.b < slots_mask(l->b_bits);
 }
 
-/* What is in the slot of a key that fits. */
+/* The slot value of a key for which slots_fit() holds. */
 static inline uint64_t slots_encode(const struct cleary_layout *l, struct cleary_key key) {
   uint64_t v = (key.order & slots_mask(l->order_bits)) | (uint64_t)key.a << l->order_bits |
                (uint64_t)key.b << (l->order_bits + l->a_bits);
   return v + 1;
 }
 
+/* The inverse of slots_encode(); `base` is the slots_base() of the slot's bucket. */
 static inline struct cleary_key slots_decode(const struct cleary_layout *l, uint64_t value,
                                              uint64_t base) {
   uint64_t v = value - 1, mask = slots_mask(l->order_bits);
@@ -152,7 +153,7 @@ static inline bool slots_full(const struct cleary_layout *l, const uint8_t *buck
   return slots_read(l, bucket, l->slots - 1) != 0;
 }
 
-/* Which slots have this low part: bit i for slot i. */
+/* A bit for each slot whose low 16 bits equal `tag`. */
 static inline uint32_t slots_match(const uint8_t *bucket, uint16_t tag, uint32_t slots) {
   uint32_t hits = 0;
 #ifdef __SSE2__

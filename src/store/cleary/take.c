@@ -1,15 +1,15 @@
-/* take.c - a cleary set is emptied, from its end to its start.
+/* take.c - drains a Cleary set, from its last bucket to its first.
  *
- * For states that go to another store when memory is short: what is taken is no longer
- * needed, so the set's memory shrinks on the way.
+ * States migrate to another store when memory is short, so the set frees its memory as its
+ * entries are taken out.
  */
 #include "store/cleary/cleary.h"
 #include "store/cleary/slots.h"
 
-/* Given back at once: little, for the store that the states go to grows meanwhile. */
+/* Bytes freed at once. This is small, because the target store is growing meanwhile. */
 #define TAKE_BYTES (4 * SLOTS_PAGE)
 
-/* Gives the buckets at the end back that were taken, once there are enough. */
+/* Frees the released buckets at the end, once they amount to TAKE_BYTES. */
 static void shrink(struct cleary *set) {
   uint64_t all = slots_bytes(set->layout.homes), has = all - set->given_back;
   uint64_t needs = all - set->taken * SLOTS_BUCKET;
