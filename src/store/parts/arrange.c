@@ -1,15 +1,15 @@
-/* arrange.c - units that depend on each other are brought together.
+/* arrange.c - orders units by hierarchical clustering.
  *
- * How much two units tell about each other is their mutual information in the sample,
+ * The dependence of two units is their mutual information in the sample,
  *
- *     I(a, b) = H(a) + H(b) - H(a, b),
+ *      I(a, b) = H(a) + H(b) - H(a, b),
  *
- * less what as many independent values would show by chance in so few rows, (|a| - 1)(|b| - 1)
- * / (2 n ln 2) bits (Miller, "Note on the bias of information estimates", 1955). Clusters are
- * joined, those first whose units have the greatest mean of it (average linkage: Sokal and
- * Michener, 1958), and each cluster's units stay side by side. So element i of an array is
- * beside the process that it belongs to, however far apart the two are in the state vector, and
- * whether or not the program text says so.
+ * less the bias that independent units would show in so few rows, (|a| - 1)(|b| - 1) / (2 n ln
+ * 2) bits (Miller, "Note on the bias of information estimates", 1955). The two clusters with
+ * the highest mean dependence are merged repeatedly (average linkage: Sokal and Michener,
+ * 1958), and the units of a cluster stay adjacent. So an array element ends up next to the
+ * process that uses it, however far apart they are in the state vector, and whether or not the
+ * model's text shows the connection.
  */
 #include "store/parts/arrange.h"
 
@@ -28,16 +28,16 @@ struct arrange {
   const struct vary *vary;
   uint32_t n, rows, step;
   struct ranked *ranked;          /* [n] */
-  uint16_t *id;                   /* [n * rows]: the value's number among those of the unit */
-  double *near;                   /* [n * n]: of two clusters, the sum over pairs of units */
-  uint32_t *size, *next, *last;   /* of a cluster: units, and their list */
+  uint16_t *id;                   /* [n * rows]: each row's value of each unit, numbered */
+  double *near;                   /* [n * n]: summed dependence between two clusters */
+  uint32_t *size, *next, *last;   /* per cluster: its size, and its linked list of units */
   double gain[ARRANGE_ROWS + 1];  /* c log2 c - (c - 1) log2 (c - 1) */
-  uint32_t key[ARRANGE_SLOTS];    /* of a table of values: value + 1, 0: free; */
-  uint16_t count[ARRANGE_SLOTS];  /* how often it was seen, */
-  uint16_t number[ARRANGE_SLOTS]; /* and which value it was */
+  uint32_t key[ARRANGE_SLOTS];    /* a hash table of values: value + 1; 0: free */
+  uint16_t count[ARRANGE_SLOTS];  /* how often each occurred */
+  uint16_t number[ARRANGE_SLOTS]; /* the number that it was given */
 };
 
-/* The slot of a value. */
+/* The slot that holds this key, or the free one where it belongs. */
 static uint32_t find(const struct arrange *a, uint32_t key) {
   uint32_t at = key * 0x9E3779B1u >> 16;
   for (at %= ARRANGE_SLOTS; a->key[at] != 0 && a->key[at] != key;)
@@ -50,7 +50,8 @@ static void clear(struct arrange *a) {
   memset(a->count, 0, sizeof a->count);
 }
 
-/* Numbers the values of a unit; `id`: NULL or a number for each row. */
+/* Computes a unit's entropy and number of values. Unless `id` is NULL, it receives the number
+ * of each row's value. */
 static struct ranked rank_unit(struct arrange *a, uint32_t unit, uint16_t *id) {
   struct ranked ranked = {.unit = unit};
   double sum = 0;
@@ -70,6 +71,7 @@ static struct ranked rank_unit(struct arrange *a, uint32_t unit, uint16_t *id) {
   return ranked;
 }
 
+/* The bias-corrected mutual information of the ranked units i and j. */
 static double dependence(struct arrange *a, uint32_t i, uint32_t j) {
   const struct ranked *x = &a->ranked[i], *y = &a->ranked[j];
   const uint16_t *p = a->id + i * a->rows, *q = a->id + j * a->rows;
@@ -97,7 +99,7 @@ static int by_unit(const void *a, const void *b) {
   return x->unit < y->unit ? -1 : x->unit > y->unit;
 }
 
-/* The units with the most entropy, in their order. */
+/* Selects up to `max` units with the highest entropy, and sorts them by offset. */
 static void choose_units(struct arrange *a, uint32_t most, struct ranked *ranked) {
   uint32_t n = 0;
   for (uint32_t u = 0; u < a->vary->n_units; u++)
@@ -109,7 +111,7 @@ static void choose_units(struct arrange *a, uint32_t most, struct ranked *ranked
   a->ranked = ranked;
 }
 
-/* The two clusters with the greatest mean. False: there is only one cluster. */
+/* Finds the two clusters with the highest mean dependence. False if only one is left. */
 static bool nearest(const struct arrange *a, uint32_t *x, uint32_t *y) {
   double best = -1;
   for (uint32_t i = 0; i < a->n; i++)
@@ -148,7 +150,7 @@ static void cluster(struct arrange *a, uint32_t *order) {
   }
   for (uint32_t x = 0, y = 0; nearest(a, &x, &y);)
     join(a, x, y);
-  uint32_t n = 0; /* the first cluster takes in all the others */
+  uint32_t n = 0; /* cluster 0 has absorbed all others */
   for (uint32_t i = 0; i != UINT32_MAX && a->n > 0; i = a->next[i])
     order[n++] = a->ranked[i].unit;
 }

@@ -1,26 +1,26 @@
-/* cut.c - leaves of packed states without packing.
+/* cut.c - computes the leaves of packed states without packing the whole state.
  *
- * The pieces of a word are worked out once: which of its bits go to which leaf, and where
- * there. For a row the words that differ from the row before are found by vector
- * instructions; of each, every piece of the difference is moved into place (by pext, or
- * bit by bit, for there are few) and flips what it names in its leaf. A state whose
- * packed form is as long as thirty words is so cut at the cost of the three that changed.
+ * The pieces of each word are computed once: which of its bits go to which leaf, and where. For
+ * a row, vector instructions find the words that differ from the previous row. Each piece of
+ * such a difference is moved into position (by pext, or bit by bit, since few are set) and
+ * XORed into its leaf. So a state of thirty packed words costs only as much as the three that
+ * changed.
  *
- * Which words differ cannot be predicted. Of short rows it is therefore cheaper to move every
- * piece, leaf by leaf, for all rows of a batch that is no small one, and to compare the leaves.
+ * Which words differ is unpredictable. For short rows in a batch that is not small, it is
+ * therefore cheaper to extract every piece for all rows, leaf by leaf, and compare the leaves.
  *
- * If the bits are in two halves, a word has pieces of both, and their order is that of the
- * packed state of a row that has all words twice, with the bits of either half.
+ * If the bits are split into two halves by a mask, a word has pieces in both. The packed state
+ * is then the front bits of all words, followed by the other bits of all words.
  */
 #include "store/parts/cut.h"
 
 #include <assert.h>
 #include <string.h>
 
-#define CUT_WHOLE 24u /* rows of up to that many pieces are packed whole, */
-#define CUT_MANY  6u  /* if there are at least that many rows */
+#define CUT_WHOLE 24u /* rows of at most this many pieces are packed whole, */
+#define CUT_MANY  6u  /* if the batch has at least this many rows */
 
-/* The bits of a row's word that are packed. */
+/* The bits that a slot's value needs, within its word of the row. */
 static uint64_t mask_of(const struct ts_slot *slot) {
   uint64_t low = slot->bits == 0 ? 0 : UINT64_MAX >> (64 - slot->bits);
   return low << (slot->offset % 8 * 8);
@@ -42,7 +42,8 @@ static uint64_t front_of(const struct cut_plan *plan, uint32_t word) {
   return plan->front == NULL ? UINT64_MAX : plan->front[word];
 }
 
-/* Adds the pieces of a word whose bits are packed from bit `at` on. */
+/* Appends the pieces of a word whose bits are packed from bit `at` on. Returns the new number
+ * of pieces. */
 static uint32_t add_pieces(struct cut *c, uint32_t n, uint32_t word, uint64_t mask, uint32_t at,
                            const uint32_t *end) {
   uint32_t leaf = 0;
@@ -58,7 +59,7 @@ static uint32_t add_pieces(struct cut *c, uint32_t n, uint32_t word, uint64_t ma
   return n;
 }
 
-/* The first n pieces leaf by leaf, each leaf's in the order of words. */
+/* Fills `by_leaf` and `first` from the first n pieces, by a stable counting sort. */
 static void sort_pieces(struct cut *c, uint32_t n) {
   for (uint32_t i = 0; i < n; i++)
     c->first[c->piece[i].leaf + 1]++;
@@ -72,7 +73,7 @@ static void sort_pieces(struct cut *c, uint32_t n) {
   c->whole = c->native && n <= CUT_WHOLE;
 }
 
-/* `mask`: zeros, a word for each of a row's. */
+/* `mask` is zeroed scratch memory of the size of a row. */
 static void find_pieces(struct cut *c, const struct ts_shape *shape,
                         const struct cut_plan *plan, uint64_t *mask) {
   uint32_t n = 0, slots = shape->n_slots, front = plan->header, back = front;
@@ -128,7 +129,7 @@ void cut_close(struct cut *c) {
 
 typedef uint64_t bits_of(uint64_t word, uint64_t mask);
 
-/* Takes over the difference of one word of row i. */
+/* Applies the XOR difference of word w of row i to the leaves. */
 CUT_INLINE void flip(const struct cut *c, uint64_t *before, uint32_t w, uint64_t difference,
                      uint32_t i, uint64_t *key, uint64_t *differs, bits_of *bits) {
   const struct cut_piece *piece = c->piece + c->start[w], *end = c->piece + c->start[w + 1];
@@ -147,7 +148,7 @@ static inline uint64_t load(const uint8_t *at) {
   return word;
 }
 
-/* Words [from, words) one by one. */
+/* Handles words [from, words) without vector instructions. */
 CUT_INLINE void cut_words(const struct cut *c, uint64_t *before, const uint8_t *row,
                           const uint8_t *last, uint32_t from, uint32_t i, uint64_t *key,
                           uint64_t *differs, bits_of *bits) {
@@ -225,7 +226,7 @@ CUT_NATIVE static void all_native(const struct cut *c, struct cut_before *b,
 #endif
 
 #ifdef CUT_NATIVE
-/* Adds two pieces of a leaf to its column, for n rows. */
+/* ORs two pieces into the column of their leaf, for n rows. */
 CUT_NATIVE static void gather_two(const struct cut_piece *piece, const uint8_t *row,
                                   size_t stride, uint32_t n, uint64_t *key) {
   const uint8_t *a = row + 8 * piece[0].word, *b = row + 8 * piece[1].word;
@@ -235,7 +236,7 @@ CUT_NATIVE static void gather_two(const struct cut_piece *piece, const uint8_t *
     key[i] |= _pext_u64(load(a), a_mask) << a_shift | _pext_u64(load(b), b_mask) << b_shift;
 }
 
-/* The same of one or two, which are the first ones. */
+/* Initialises the column of a leaf from its first one or two pieces. */
 CUT_NATIVE static void gather_first(const struct cut_piece *piece, uint32_t pieces,
                                     const uint8_t *row, size_t stride, uint32_t n,
                                     uint64_t *key) {
@@ -247,7 +248,7 @@ CUT_NATIVE static void gather_first(const struct cut_piece *piece, uint32_t piec
     key[i] = _pext_u64(load(a), a_mask) << a_shift | _pext_u64(load(b), b_mask) << b_shift;
 }
 
-/* Which of n keys are not the one before. */
+/* A bit for each of n keys that differs from its predecessor. */
 CUT_NATIVE static uint64_t compare_keys(const uint64_t *key, uint64_t before, uint32_t n) {
   uint64_t differs = key[0] != before;
   uint32_t i = 1;
@@ -262,7 +263,7 @@ CUT_NATIVE static uint64_t compare_keys(const uint64_t *key, uint64_t before, ui
   return differs;
 }
 
-/* All leaves of n rows, at least one. */
+/* Extracts all leaves of n rows; n must be at least 1. */
 CUT_NATIVE static void gather(const struct cut *c, struct cut_before *b,
                               const struct ts_batch *batch, uint32_t from, uint32_t n,
                               uint64_t *key, uint64_t *differs) {
@@ -297,12 +298,13 @@ void cut_rows(const struct cut *c, struct cut_before *b, const struct ts_batch *
   (c->native ? all_native : all_portable)(c, b, batch, from, n, key, differs);
 }
 
-/* Puts the lowest bits to where a mask has ones: in a packed row these are few runs. */
+/* A portable pdep: deposits the low bits where the mask has ones. It works by runs of ones,
+ * which are few. */
 static inline uint64_t spread_portable(uint64_t bits, uint64_t mask) {
   uint64_t word = 0;
   while (mask != 0) {
     uint32_t low = (uint32_t)__builtin_ctzll(mask);
-    uint64_t above = ~(mask >> low); /* ones, from the end of the run on */
+    uint64_t above = ~(mask >> low); /* its lowest one marks the end of the run */
     uint32_t run = above == 0 ? 64 : (uint32_t)__builtin_ctzll(above);
     uint64_t ones = UINT64_MAX >> (64 - run);
     word |= (bits & ones) << low;

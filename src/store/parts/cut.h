@@ -1,10 +1,10 @@
-/* cut.h - the leaves of many rows, from what differs between them.
+/* cut.h - cuts a batch of rows into leaves, using the differences between the rows.
  *
- * A leaf is up to 64 neighbouring bits of the packed state. Rows that follow each other
- * are successors of one state or of two, so nearly all words of a long row are those of the
- * row before: only what differs is packed, and only the leaves that it is in are touched.
- * Packing moves bits and is linear, so a leaf changes by the packed difference. Short rows
- * are packed whole. See cut.c.
+ * A leaf is up to 64 adjacent bits of the packed state. Consecutive rows are successors of one
+ * or two states, so a long row shares nearly all words with the previous one. Only the words
+ * that differ are packed, and only their leaves are updated. This works because packing only
+ * moves bits: a leaf changes by the XOR of the packed difference. Short rows are packed whole.
+ * See cut.c.
  */
 #ifndef CAIRN_STORE_PARTS_CUT_H
 #define CAIRN_STORE_PARTS_CUT_H
@@ -15,7 +15,7 @@
 
 #include <string.h>
 
-#define CUT_ROWS 64u /* at once */
+#define CUT_ROWS 64u /* the most rows per call */
 
 #if defined(__x86_64__)
 #include <immintrin.h>
@@ -24,29 +24,29 @@
 
 #define CUT_INLINE static inline __attribute__((always_inline))
 
-/* Bits of a word that go to one leaf, in their order. */
+/* A piece is the bits of one word of a row that go to one leaf. */
 struct cut_piece {
   uint64_t mask;
   uint32_t leaf;
   uint16_t word;
-  uint16_t shift; /* to their place there */
+  uint16_t shift; /* their offset in the leaf */
 };
 
 struct cut {
   struct budget *budget;
   uint32_t words, leaves, stride;
-  bool fixed;  /* rows are equally long: no leaf has the length */
-  bool native; /* pext, pdep */
+  bool fixed;  /* all rows have the same length, so no leaf holds it */
+  bool native; /* use pext and pdep */
   bool whole;  /* there are so few pieces that rows are packed whole */
   size_t size;
-  struct cut_piece *piece; /* word by word, */
-  uint32_t *start;         /* [words + 2]: of each word the first; the last one is the length */
-  struct cut_piece *of;    /* the same leaf by leaf, without those of the length, */
-  uint32_t *first;         /* [leaves + 1]: of each leaf the first */
-  uint64_t length_mask;    /* of the first leaf */
+  struct cut_piece *piece; /* all pieces by word; the length counts as a final word */
+  uint32_t *start;         /* [words + 2]: each word's first index in `piece` */
+  struct cut_piece *of;    /* the pieces by leaf, without that of the length */
+  uint32_t *first;         /* [leaves + 1]: each leaf's first index in `by_leaf` */
+  uint64_t length_mask;    /* the bits of the first leaf that hold the length */
 };
 
-/* What one who cuts rows remembers of the row before; at first zeros, and so are its leaves. */
+/* The previous row and its leaves, which a caller keeps between calls. Initially all zeros. */
 struct cut_before {
   uint64_t *leaf; /* [leaves] */
   uint8_t *row;   /* [stride] */
@@ -54,20 +54,20 @@ struct cut_before {
 };
 
 struct cut_plan {
-  uint32_t header;       /* bits of a row's length, in front */
-  uint32_t leaves;       /* at least one, which the header is in */
-  const uint32_t *end;   /* [leaves]: leaf k ends in front of this bit */
-  const uint64_t *front; /* masks of the words of a row: these bits are in the front half of the
-                          * packed state, and all others follow them; NULL: words follow each
-                          * other */
-  bool native;           /* the processor has pext, pdep and 32-byte vectors */
+  uint32_t header;     /* leading bits that hold a row's length */
+  uint32_t leaves;     /* at least one; the first contains the header */
+  const uint32_t *end; /* [leaves]: the bit at which each leaf ends, exclusive */
+  /* A mask over the words of a row. These bits are packed first, and all others follow. If
+   * NULL, bits are packed in their order. */
+  const uint64_t *front;
+  bool native; /* the processor has pext, pdep and 32-byte vectors */
 };
 
-/* False if the budget is exhausted. The plan is read only now. */
+/* False if the budget is exhausted. The plan is not used after this call. */
 bool cut_open(struct cut *, const struct ts_shape *, struct budget *, const struct cut_plan *);
 void cut_close(struct cut *);
 
-/* The bits of a word that a mask names, next to each other. */
+/* A portable pext: the bits of `word` that `mask` selects, made contiguous. */
 static inline uint64_t cut_bits_portable(uint64_t word, uint64_t mask) {
   uint64_t bits = 0;
   for (word &= mask; word; word &= word - 1) {
@@ -85,7 +85,7 @@ CUT_NATIVE static inline uint64_t cut_bits_native(uint64_t word, uint64_t mask) 
 #define cut_bits_native cut_bits_portable
 #endif
 
-/* One leaf of one row. `native` is a constant, false if cut->native is. */
+/* Extracts one leaf from a row. `native` is a constant that must be false if c->native is. */
 CUT_INLINE uint64_t cut_leaf(const struct cut *c, uint32_t leaf, const uint8_t *row,
                              uint32_t length, bool native) {
   const struct cut_piece *piece = c->of + c->first[leaf], *end = c->of + c->first[leaf + 1];
@@ -99,15 +99,14 @@ CUT_INLINE uint64_t cut_leaf(const struct cut *c, uint32_t leaf, const uint8_t *
   return bits;
 }
 
-/* Rows [from, from + n), n at most CUT_ROWS: bit i of differs[k] shows whether leaf k of row
- * from + i is not that of the row before, which for the first one is the last of the call
- * before. Leaf k of row from + i is put to key[k * CUT_ROWS + i] where it differs, for the
- * first row, and if there is only one leaf. */
+/* Cuts rows [from, from + n), with n at most CUT_ROWS. Bit i of differs[k] says whether leaf k
+ * of row from + i differs from that of the previous row, which for i = 0 is the last row of the
+ * previous call. The leaf itself is written to key[k * CUT_ROWS + i] at least if it differs, if
+ * i is 0, or if there is only one leaf. */
 void cut_rows(const struct cut *, struct cut_before *, const struct ts_batch *, uint32_t from,
               uint32_t n, uint64_t *key, uint64_t *differs);
 
-/* The reverse: the words of a row from its leaves, up to the stride, without the copies of
- * signs. */
+/* The inverse: writes a row, up to the stride, from its leaves. Signs are not extended. */
 void cut_join(const struct cut *, const uint64_t *leaf, uint8_t *row);
 
 #endif

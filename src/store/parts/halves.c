@@ -1,34 +1,32 @@
-/* halves.c - two halves of a state between which little is shared.
+/* halves.c - splits a state into two halves that each have few distinct values.
  *
- * A state is a pair of numbers, of its front and its back half; a table has an entry for each
- * different half. Let D be the number of these among N states. Then a state costs its share of
- * the tables, some 2 * 14 bytes for each entry (the half, and what it is made of), and in the
- * root's table the bits of two numbers, less those that its place there gives:
+ * The tree store keeps a state as a pair of numbers, for its front and back half, and has a
+ * table entry for each distinct half. Let D1 and D2 be the numbers of distinct halves among N
+ * states. A state costs its share of the tables, about 2 * 14 bytes per entry (the half and its
+ * parts), plus two numbers in the root table, less the bits that its position there implies:
  *
- *     28 (D1 + D2) / N + (log2 D1 + log2 D2) / 8 - a constant.
+ *      28 (D1 + D2) / N + (log2 D1 + log2 D2) / 8 - a constant.
  *
- * Where elements of several global arrays belong to one process, no cut of the state vector in
- * one place does well: the halves would be fork[0..7] phase[0..3] and phase[4..7] with all
- * processes, and both are as many as there are states. So units (vary.h) go to either half,
- * wherever they are in the vector.
+ * If one process owns elements of several global arrays, no single cut of the state vector does
+ * well. The halves would be fork[0..7] phase[0..3] and phase[4..7] with all processes, and both
+ * would have as many values as there are states. So each unit (vary.h) may go to either half,
+ * wherever it is in the vector.
  *
- * What is known is a sample: P states, first those in breadth-first order, then those of a
- * random walk, of which n are looked at. If d of n halves are different, then D in all P is
- * found from d = D (1 - exp(-n / D)), as if all were equally frequent. D grows with the number
- * of states as a power of it, as the number of whole states does with exponent 1: D = N^a with
- * a = log D / log P. This is put into the formula for N = 2^23. The cost of a half is so a
- * function of d, in a table.
+ * The input is a sample of P states, from a breadth-first search and then a random walk, of
+ * which n are examined. If d of these n halves are distinct, the number D among all P follows
+ * from d = D (1 - exp(-n / D)), assuming equal frequencies. D is taken to be a power of the
+ * number of states: D = N^a with a = log D / log P. Putting this into the formula for N = 2^23
+ * makes the cost of a half a function of d, which is tabulated.
  *
  * The search is that of Fiduccia and Mattheyses ("A linear-time heuristic for improving network
- * partitions", 1982) without its steps uphill: a unit changes sides if that makes the cost
- * less, until none does. It starts from the cut in one place, and once more from the best cut
- * of an order in which units that depend on each other are neighbours (arrange.h). The better
- * result is taken. The cut in one place stays if that saves next to nothing, or if it does not
- * make the larger half's number less by a fifth in the second half of the sample, too: else
- * models with thousands of levels (brp, train-gate), whose first states say little, got worse
- * by half.
+ * partitions", 1982) without uphill moves: a unit changes sides if that lowers the cost, until
+ * none does. It starts once from the single cut, and once from the best cut of an order in
+ * which dependent units are adjacent (arrange.h), and takes the better result. The single cut
+ * stays if the saving is negligible, or unless the more varied half also has a fifth fewer
+ * values in the second half of the sample. Without that test, models with thousands of levels
+ * (brp, train-gate), whose first states are not representative, take half as much memory again.
  *
- * Measured on 20 models and more: docs/benchmarks/stores.md.
+ * See docs/benchmarks/stores.md for measurements.
  */
 #include "store/parts/halves.h"
 
@@ -40,33 +38,34 @@
 
 enum {
   HALVES_ROWS = 2048,
-  HALVES_UNITS = 128, /* that are arranged */
+  HALVES_UNITS = 128, /* the most units that are arranged */
   HALVES_PASSES = 6,
-  HALVES_TRIES = 6000 /* of moves, for shapes with thousands of units */
+  HALVES_TRIES = 6000 /* limit on moves tried, for shapes with thousands of units */
 };
 
-static const double HALVES_BITS = 23;      /* log2 of the number of states to be expected */
-static const double HALVES_ENTRY = 28;     /* bytes for each different half */
+static const double HALVES_BITS = 23;      /* log2 of the assumed number of states */
+static const double HALVES_ENTRY = 28;     /* bytes per distinct half */
 static const double HALVES_NOTHING = 0.05; /* bytes per state */
 static const double HALVES_STEP = 1e-3;
 static const double HALVES_LATE = 0.8;
 
 struct halves {
   struct vary vary;
-  double *cost;            /* [n_rows + 1]: of that many different halves */
-  uint64_t *front, *back;  /* [n_rows]: sums of the units of each half */
-  uint8_t *side, *other;   /* [n_units]: 1: the unit is in the front half */
-  uint32_t *order, *stays; /* [n_units]: units; where they are in the order, or UINT32_MAX */
+  double *cost;            /* [n_rows + 1]: by the number of distinct halves */
+  uint64_t *front, *back;  /* [n_rows]: the hash sum of each half */
+  uint8_t *side, *other;   /* [n_units]: best and trial split; 1: front half */
+  uint32_t *order, *stays; /* [n_units]: units; each unit's index there, or UINT32_MAX */
   uint32_t tries;
 };
 
+/* The bytes per state that a half costs if it has this many values among `pool` states. */
 static double cost_of(double different, double pool) {
   double share = log(different) / log(pool);
   share = share > 1 ? 1 : share;
   return HALVES_ENTRY * exp2(HALVES_BITS * (share - 1)) + share * HALVES_BITS / 8;
 }
 
-/* How many different halves there are if d of n are different, and at least that many. */
+/* Solves d = D (1 - exp(-n / D)) for D, between `least` and `most`. */
 static double number_of(uint32_t d, uint32_t n, double least, double most) {
   double seen = d == n ? d - 0.5 : d, number = least;
   while (number < most && number * (1 - exp(-(double)n / number)) < seen)
@@ -102,7 +101,7 @@ static void change_side(struct halves *h, uint32_t unit, uint8_t *side) {
   side[unit] ^= 1;
 }
 
-/* Moves units until no move makes it cheaper; the cost. */
+/* Moves units until no move lowers the cost or a limit is reached. Returns the cost. */
 static double refine(struct halves *h, uint8_t *side) {
   take_sums(h, side);
   double cost = cost_now(h);
@@ -126,7 +125,7 @@ static double refine(struct halves *h, uint8_t *side) {
   return cost;
 }
 
-/* How many different ones there are of the larger half, in the second half of the sample. */
+/* Estimates the values of the more varied half from the second half of the sample. */
 static double number_late(struct halves *h, const uint8_t *side) {
   uint32_t rows = h->vary.n_rows / 2;
   take_sums(h, side);
@@ -135,15 +134,15 @@ static double number_late(struct halves *h, const uint8_t *side) {
   return number_of(front > back ? front : back, rows, 1, 1e9);
 }
 
-/* Whether a unit is in the order, and of this component. */
+/* Whether a unit is in the order and belongs to this component (UINT32_MAX: any). */
 static bool fits(const struct halves *h, uint32_t unit, uint32_t component) {
   const struct vary *v = &h->vary;
   return unit < v->n_units && h->stays[unit] != UINT32_MAX &&
          (component == UINT32_MAX || v->unit[unit].component == component);
 }
 
-/* The unit in the order that is next to this one in the vector, of the same component if one
- * is. */
+/* The unit of the order that is closest to this one in the vector, preferably in the same
+ * component. */
 static uint32_t neighbour(const struct halves *h, uint32_t unit) {
   uint32_t component = h->vary.unit[unit].component;
   for (uint32_t round = 0; round < 2; round++, component = UINT32_MAX)
@@ -156,7 +155,8 @@ static uint32_t neighbour(const struct halves *h, uint32_t unit) {
   return unit;
 }
 
-/* Cuts the order, n units, where that is cheapest. The other units go with their neighbours. */
+/* Splits the order of n units where that is cheapest. The other units follow their
+ * neighbours. */
 static void cut_order(struct halves *h, uint32_t n, uint8_t *side) {
   struct vary *v = &h->vary;
   double best = 1e300;
@@ -205,7 +205,7 @@ static uint64_t mask_of(const struct vary_unit *unit) {
   return (uint64_t)unit->mask << unit->offset % 8 * 8;
 }
 
-/* A unit is in front if its first bit is. */
+/* Derives the sides from a mask. A unit is in the front half if any of its bits is. */
 static void sides_of(const struct halves *h, const uint64_t *front, uint8_t *side) {
   for (uint32_t u = 0; u < h->vary.n_units; u++) {
     const struct vary_unit *unit = &h->vary.unit[u];
@@ -220,7 +220,7 @@ static bool has_both(const struct halves *h, const uint8_t *side) {
   return in_front > 0 && in_front < h->vary.n_units;
 }
 
-/* Puts the better halves into h->side; false: what was there at first is good enough. */
+/* Puts the best split into h->side. False if the given one is good enough. */
 static bool choose(struct halves *h, const uint64_t *front) {
   struct vary *v = &h->vary;
   bool chosen = false;

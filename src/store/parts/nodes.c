@@ -1,13 +1,12 @@
-/* nodes.c - an open hash table of numbers beside an array of keys.
+/* nodes.c - an open-addressing hash table of numbers, with the keys in a separate array.
  *
- * Linear probing (Knuth, volume 3, section 6.4, algorithm L) in slots of four
- * bytes: a cache line holds sixteen, and what a number leaves of its slot is a tag, so
- * that a wrong key is seldom compared. The array of keys grows by an eighth, moved
- * by page tables; the slots by two fifths at a load of 85 percent, filled again
- * from the keys. A key so costs 13 to 16 bytes.
+ * It uses linear probing (Knuth, volume 3, section 6.4, algorithm L) with 4-byte slots, sixteen
+ * per cache line. The bits of a slot that the number does not need are a tag, so a wrong key is
+ * seldom compared. The key array grows by an eighth, by remapping. The slots grow by two fifths
+ * at a load of 85 percent, and are refilled from the keys. A key thus costs 13 to 16 bytes.
  *
- * Free numbers make a list through their keys. They are found by whoever knows what
- * is in use (nodes_sweep), and the bitmap of them exists only from then on.
+ * Free numbers form a list that is linked through the key array. They arise only in
+ * nodes_sweep(), whose caller knows which are in use, and their bitmap is allocated then.
  */
 #include "store/parts/nodes.h"
 
@@ -48,7 +47,7 @@ static void enter(struct nodes *t, uint64_t hash, uint64_t id) {
   t->slot[i] = (uint32_t)(hash << t->id_bits) | (uint32_t)(id + 1);
 }
 
-/* Fills the slots, which hold whatever they held, from the keys. */
+/* Clears the slots and refills them from the keys. */
 static void fill(struct nodes *t) {
   memset(t->slot, 0, t->slots * sizeof *t->slot);
   for (uint64_t id = 0; id < t->n; id++) {

@@ -1,9 +1,9 @@
-/* nodes.h - numbers for 64-bit keys: the nodes of one place in a tree.
+/* nodes.h - a table that assigns numbers to 64-bit keys: the nodes at one tree position.
  *
- * Every key gets the next free number, from 0 on, and keeps it: so an inner node of
- * a tree is a key made of its children's numbers, and a leaf a piece of a state. The
- * index holds four bytes per slot and is built anew from the keys when it grows, so
- * there is never a second copy of it.
+ * Each key gets a free number, from 0 on, and keeps it. The key of a leaf is a piece of a
+ * state, and that of an inner node is the pair of its children's numbers. The hash table has
+ * four bytes per slot and is rebuilt from the keys when it grows, so two copies of it never
+ * coexist.
  */
 #ifndef CAIRN_STORE_PARTS_NODES_H
 #define CAIRN_STORE_PARTS_NODES_H
@@ -17,37 +17,36 @@
 #define NODES_NONE UINT32_MAX
 
 struct nodes {
-  uint64_t *key; /* by number; of a free number the next one */
+  uint64_t *key; /* by number; for a free number, the next free one */
   uint32_t *slot;
-  uint64_t *dead;  /* bitmap of free numbers, NULL: none was ever freed */
-  uint64_t n;      /* numbers given out, free ones included */
-  uint64_t n_free; /* of them free */
-  uint32_t free;   /* the first */
+  uint64_t *dead;  /* bitmap of free numbers; NULL before the first sweep */
+  uint64_t n;      /* numbers assigned, including those freed since */
+  uint64_t n_free; /* numbers that are free */
+  uint32_t free;   /* the head of the free list */
   uint64_t capacity, slots, dead_capacity;
   uint32_t id_bits; /* low bits of a slot: number + 1; above them a tag */
   uint64_t hash_mask;
 };
 
-/* Takes no memory. `hash_mask`: for tests; of the hashes only these bits are used. */
+/* Allocates nothing. Only the hash bits in `hash_mask` are used; tests clear some. */
 void nodes_init(struct nodes *, uint64_t hash_mask);
 void nodes_free(struct nodes *, struct budget *, enum budget_purpose);
 uint64_t nodes_reserved(const struct nodes *);
 uint64_t nodes_used(const struct nodes *);
 
-/* The number of a new key, or NODES_NONE if memory ran out. */
+/* Inserts a new key and returns its number, or NODES_NONE if memory ran out. */
 uint32_t nodes_add(struct nodes *, struct budget *, enum budget_purpose, uint64_t key,
                    uint64_t hash);
 
-/* Frees the numbers whose bit in `live` is 0. False, and nothing changed, if memory
- * ran out. */
+/* Frees the numbers whose bit in `live` is 0. False, and nothing changes, if memory ran out. */
 bool nodes_sweep(struct nodes *, struct budget *, enum budget_purpose, const uint64_t *live);
 
-/* Is this number in use? */
+/* Whether this number is in use. */
 static inline bool nodes_has(const struct nodes *t, uint64_t id) {
   return id < t->n && !(id < t->dead_capacity && t->dead[id / 64] >> (id % 64) & 1);
 }
 
-/* A sentence naming the first broken invariant, or NULL. */
+/* A description of the first broken invariant, or NULL. */
 const char *nodes_check(const struct nodes *);
 
 static inline uint64_t nodes_hash(const struct nodes *t, uint64_t key) {
@@ -68,7 +67,7 @@ static inline void nodes_prefetch(const struct nodes *t, uint64_t hash) {
     prefetch_read(t->slot + nodes_home(t, hash));
 }
 
-/* Asks for the key that a look-up will compare first. */
+/* Prefetches the key that a lookup will compare first. */
 static inline void nodes_prefetch_key(const struct nodes *t, uint64_t hash) {
   if (t->slots == 0)
     return;

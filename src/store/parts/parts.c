@@ -1,15 +1,15 @@
-/* parts.c - the trees over the parts of a state, and their tables: what all workers share.
+/* parts.c - builds the trees over the leaves of a state, which all workers share.
  *
- * seams.c says where states are cut; here a tree is built over the leaves between two
- * cuts, and each of its places gets a table. work.c fills them.
+ * seams.c decides where states are cut. This file builds a balanced tree over each half or
+ * component, and gives each position a table. work.c fills the tables.
  *
- * Lengths need no thought: a packed state begins with its length, which so is in the
- * first leaf, and leaves after its end are zero.
+ * Varying lengths need no special case: a packed state starts with its length, which is thus in
+ * the first leaf, and leaves after its end are zero.
  */
 #include "store/parts/parts.h"
 #include "store/parts/seams.h"
 
-/* The tree over leaves [from, to). */
+/* Builds the tree over leaves [from, to) and returns the position of its root. */
 static uint32_t build(struct parts *p, uint32_t from, uint32_t to) {
   if (to - from == 1)
     return from;
@@ -19,13 +19,13 @@ static uint32_t build(struct parts *p, uint32_t from, uint32_t to) {
   return p->places++;
 }
 
-/* A tree over leaves [from, to) that is no part of another one. */
+/* Builds a tree over leaves [from, to) and makes its root a top. */
 static void build_top(struct parts *p, uint32_t from, uint32_t to) {
   p->span[p->tops] = (struct parts_span){from, to, p->places};
   p->top[p->tops++] = build(p, from, to);
 }
 
-/* One tree over the leaves of each component. */
+/* Builds one tree over the leaves of each component. */
 static void build_components(struct parts *p, const struct seams *m) {
   for (uint32_t from = 0, to; from < p->leaves; from = to) {
     uint32_t end = seams_component_end(m, p->place[from].left);
@@ -54,7 +54,7 @@ static void build_trees(struct parts *p, const struct seams *m) {
   build_top(p, middle, p->leaves);
 }
 
-/* Takes the block and cuts it into its arrays. */
+/* Allocates the arrays, in one block. */
 static bool take_block(struct parts *p) {
   size_t most = 2 * (size_t)p->leaves, leaves = p->leaves;
   p->size = most * (sizeof *p->place + sizeof *p->top) + leaves * sizeof *p->span;

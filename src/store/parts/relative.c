@@ -1,11 +1,11 @@
-/* relative.c - which tops an event may change, and epochs. See relative.h. */
+/* relative.c - finds the tops that an event may change, and starts epochs. See relative.h. */
 #include "store/parts/relative.h"
 
 #include "base/bits.h"
 
 #include <string.h>
 
-/* The bytes of rows that a top's bits are in. */
+/* The range of bytes of a row that holds the bits of a top. */
 static struct relative_range bytes_of(const struct parts *p, uint32_t top) {
   const struct cut *c = &p->cut;
   const struct cut_piece *first = &c->of[c->first[p->span[top].leaf]];
@@ -18,6 +18,7 @@ static struct relative_range bytes_of(const struct parts *p, uint32_t top) {
                                      (63u - (uint32_t)__builtin_clzll(last->mask)) / 8 + 1};
 }
 
+/* Fills t->affected. Components from the 64th on share the last bit of the mask. */
 static void find_touched(struct relative_tables *t, const struct ts_shape *shape) {
   for (uint32_t i = 0; i < shape->n_components; i++) {
     const struct ts_component *c = &shape->component[i];
@@ -30,7 +31,7 @@ static void find_touched(struct relative_tables *t, const struct ts_shape *shape
       bit->to = k + 1 > bit->to ? k + 1 : bit->to;
     }
   }
-  if (!shape->fixed_length) { /* the first top has the length */
+  if (!shape->fixed_length) { /* the first top holds the length */
     t->touched[0].from = 0;
     t->touched[0].to += t->touched[0].to == 0;
     t->always = 1;
@@ -93,7 +94,7 @@ bool relative_widen(struct relative *w) {
   }
   if (!tuples_begin(&s->tuples, w->width))
     return false;
-  w->base_id = s->tuples.n; /* no state's yet */
+  w->base_id = s->tuples.n; /* an unused id, to force a reload */
   relative_to(s, w, base);
   memcpy(w->tuple, w->from, s->tuples.words * sizeof *w->tuple);
   for (uint32_t i = 0; i < w->n_changed; i++) {

@@ -1,11 +1,11 @@
-/* relative.h - the tuple of one row, laid from that of the state it was reached from.
+/* relative.h - compares or builds the tuple of a row, starting from its parent's tuple.
  *
- * Where that state is known, only the components that the event changed are looked at: the
- * others must have the numbers that they have there. Which tops these are is known of each
- * bit of an edge's mask beforehand.
+ * If the parent is known, only the components that the event changed are examined; the others
+ * have the parent's numbers. The tops that each bit of an edge's `changed` mask covers are
+ * precomputed.
  *
- * `s` in this file: the tables of the row's worker, which callers in line know by a constant
- * distance.
+ * In this file `s` is w->tables. It is passed separately because inlining callers know its
+ * address as a constant offset.
  */
 #ifndef CAIRN_STORE_PARTS_RELATIVE_H
 #define CAIRN_STORE_PARTS_RELATIVE_H
@@ -14,7 +14,7 @@
 #include "store/parts/tuples.h"
 #include "store/store.h"
 
-enum { RELATIVE_BITS = 64 }; /* of an edge's mask of what changed */
+enum { RELATIVE_BITS = 64 }; /* of an edge's `changed` mask */
 
 /* The tops in [from, to). */
 struct relative_range {
@@ -26,42 +26,44 @@ struct relative_tables {
   struct parts parts;
   struct tuples tuples;
   uint64_t always; /* components that count as changed in every row */
-  struct relative_range touched[RELATIVE_BITS]; /* by bit of an edge's mask */
-  size_t n_touched;                             /* in sum */
+  struct relative_range touched[RELATIVE_BITS]; /* tops by bit of an edge's mask */
+  size_t n_touched;                             /* the total length of these ranges */
 };
 
-/* A worker's own, for the row in work: the bits of its edge's mask, or that all tops may have
- * changed; the tops that may not be its parent's; tuples in words, all numbers. */
+/* Per-worker data for the current row. `bits` is its edge's mask, and `changed` lists the tops
+ * that may differ from the parent's, whose new numbers go to `number`. Of the working tuples,
+ * `from` is the parent's, `tuple` the row's, and `stored` and `differs` are scratch. */
 struct relative {
   struct relative_tables *tables;
   struct parts_work parts;
   uint64_t bits;
-  bool all; /* and then bits is 0 */
+  bool all; /* no parent, so all tops may differ; `bits` is then 0 */
   uint32_t n_changed;
   uint32_t *changed, *number;
-  uint64_t base_id; /* parent whose tuple is in from, STORE_NONE: from is no tuple, but 0 */
+  uint64_t base_id; /* the state whose tuple is in `from`; STORE_NONE: it is all zeros */
   uint64_t *from, *tuple, *seen, *differs;
   uint8_t *width;
   void *block;
   size_t size; /* of the block */
 };
 
-/* Of zeroed memory. False if the budget is exhausted, and then there is nothing to close. */
+/* The struct must be zeroed. False if the budget is exhausted; there is then nothing to
+ * close. */
 bool relative_open(struct relative_tables *, const struct store_config *);
 void relative_close(struct relative_tables *);
 
-/* False if the budget is exhausted, and then there is nothing to end. */
+/* False if the budget is exhausted; there is then nothing to end. */
 bool relative_begin(struct relative *, struct relative_tables *);
 void relative_end(struct relative *);
 
-/* Begins an epoch with room for the numbers of the row in work, and lays its tuple again. False
- * if memory ran out. */
+/* Starts an epoch whose fields fit the numbers of the current row, and rebuilds its tuple.
+ * False if memory ran out. */
 bool relative_widen(struct relative *);
 
-/* A sentence that names the first broken invariant, or NULL. */
+/* A description of the first broken invariant, or NULL. */
 const char *relative_check(const struct relative *);
 
-/* Makes the tuple of this state the base; STORE_NONE: zeros. */
+/* Loads the tuple of this state into w->from, or zeros for STORE_NONE. */
 static inline void relative_to(const struct relative_tables *s, struct relative *w,
                                uint64_t id) {
   if (id == w->base_id)
@@ -74,7 +76,7 @@ static inline void relative_to(const struct relative_tables *s, struct relative 
     memset(w->from, 0, (tuples->words + 1) * sizeof *w->from);
 }
 
-/* Takes up row i: its base, and what may have changed. */
+/* Makes row i the current row: loads its parent's tuple and notes what may have changed. */
 static inline struct single relative_take(const struct relative_tables *s, struct relative *w,
                                           const struct rows *rows, uint32_t i) {
   const struct ts_edge *edge = &rows->batch.edge[i];
@@ -85,13 +87,13 @@ static inline struct single relative_take(const struct relative_tables *s, struc
   return (struct single){rows_at(rows, i), edge->length};
 }
 
-/* The tops of the lowest of these bits of the row in work. */
+/* The tops that the lowest of these bits covers, or all tops. */
 static inline struct relative_range relative_tops(const struct relative_tables *s, bool all,
                                                   uint64_t bits) {
   return all ? (struct relative_range){0, s->parts.tops} : s->touched[__builtin_ctzll(bits)];
 }
 
-/* Lists the tops at which the row in work may have another part. */
+/* Lists the tops at which the current row may differ from its parent. */
 static inline void relative_list(const struct relative_tables *s, struct relative *w) {
   uint32_t n = 0, *changed = w->changed;
   uint64_t bits = w->bits;
@@ -103,7 +105,7 @@ static inline void relative_list(const struct relative_tables *s, struct relativ
   w->n_changed = n;
 }
 
-/* relative_is() with tuples in registers. */
+/* relative_matches() for tuples that fit in registers. */
 CUT_INLINE bool relative_is_pair(const struct relative_tables *s, const struct relative *w,
                                  const struct single *row, uint64_t id, bool wide) {
   const struct tuples_field *field = s->tuples.field;
@@ -123,7 +125,7 @@ CUT_INLINE bool relative_is_pair(const struct relative_tables *s, const struct r
   return differs == 0;
 }
 
-/* The same with tuples of any length. */
+/* relative_matches() for tuples of any length. */
 CUT_INLINE bool relative_is_long(const struct relative_tables *s, const struct relative *w,
                                  const struct single *row, uint64_t id, bool wide) {
   const struct tuples *t = &s->tuples;
@@ -147,7 +149,7 @@ CUT_INLINE bool relative_is_long(const struct relative_tables *s, const struct r
   return all_words == 0;
 }
 
-/* Is the row in work this state? */
+/* Whether the current row equals the stored state `id`. */
 CUT_INLINE bool relative_is(const struct relative_tables *s, const struct relative *w,
                             const struct single *row, uint64_t id, bool wide) {
   return s->tuples.words <= TUPLES_PAIR ? relative_is_pair(s, w, row, id, wide)
@@ -156,10 +158,10 @@ CUT_INLINE bool relative_is(const struct relative_tables *s, const struct relati
 
 enum relative_result { RELATIVE_FITS, RELATIVE_WIDE, RELATIVE_NONE };
 
-/* Lays the tuple of the row in work, with all its parts numbered, new ones too if `add`. Where
- * the result is not RELATIVE_FITS there is no tuple, but where it is RELATIVE_WIDE all numbers
- * are there. RELATIVE_WIDE: a number does not fit its field; RELATIVE_NONE: some part has none.
- */
+/* Numbers the changed parts of the current row, inserting new ones if `add`, and builds
+ * w->tuple. The tuple is valid only for RELATIVE_FITS. RELATIVE_WIDE: all parts have numbers,
+ * but one does not fit its field. RELATIVE_NONE: a part is unknown or, with `add`, memory ran
+ * out. */
 CUT_INLINE enum relative_result relative_number(struct relative_tables *s, struct relative *w,
                                                 const struct single *row, bool add, bool wide) {
   enum relative_result result = RELATIVE_FITS;
@@ -184,7 +186,7 @@ CUT_INLINE enum relative_result relative_number(struct relative_tables *s, struc
   return result;
 }
 
-/* Puts the leaves of a state together in parts.leaf; false: one of its parts does not exist. */
+/* Collects the leaves of a state in parts.leaf. False if one of its parts does not exist. */
 static inline bool relative_assemble(const struct relative *w, uint64_t id) {
   const struct relative_tables *s = w->tables;
   tuples_numbers(&s->tuples, id, s->parts.top, w->parts.down);

@@ -1,4 +1,4 @@
-/* save.c - parts, their numbers, and tuples of them in a file, as they are in memory. */
+/* save.c - saves and loads the tables of parts and the tuples verbatim. */
 #include "store/room/save.h"
 #include "store/parts/parts.h"
 #include "store/parts/tuples.h"
@@ -14,7 +14,7 @@ static void nodes_save(const struct nodes *t, struct sink *sink) {
   array_save(sink, t->dead, words, words, sizeof *t->dead);
 }
 
-/* An array all of whose items are in use. */
+/* Loads an array all of whose items are in use. */
 static bool load_whole(struct sink *sink, struct budget *budget, void **array, uint64_t *n,
                        uint32_t item) {
   return array_load(sink, budget, BUDGET_STORE, array, n, 0, item) &&
@@ -39,7 +39,7 @@ static bool nodes_load(struct nodes *t, struct budget *budget, struct sink *sink
   return fine;
 }
 
-/* Where states are cut must be the same. */
+/* Saves how states are cut, or checks when loading that it is the same. */
 static void same_places(const struct parts *p, struct sink *sink) {
   static const char other[] = "has states that are cut into other parts";
   sink_section(sink, "parts");

@@ -1,14 +1,14 @@
-/* seams.c - where the packed states of a shape are cut into leaves, and into two halves.
+/* seams.c - decides where packed states are cut into leaves, and into two halves.
  *
- * A part is worth a table of its own if few of what it may be are ever seen. So leaves end
- * where a component ends, or at least a slot; and the two halves of a pair should vary
- * equally, for the larger number of different halves is what a state costs. How much a
- * slot varies is seen from a sample of states, if there is one; if not, it is guessed from
- * its type and from how many actions write it.
+ * A part deserves its own table if few of its possible values occur. So leaves end at the
+ * boundary of a component, or at least of a slot. The two halves of a pair should vary equally,
+ * because the half with more distinct values dominates the cost of a state. How much a slot
+ * varies is measured on a sample of states if there is one, and otherwise guessed from its type
+ * and the number of actions that write it.
  *
- * Where no such place is good, the halves are chosen bit by bit (halves.c). The packed state is
- * then that of a row with all words twice: first with their bits in the front half, then with
- * the others. Nothing else changes.
+ * If no single cut is good, halves.c assigns the slots to the halves individually. The packed
+ * state is then the front bits of all words, followed by the other bits of all words. Nothing
+ * else changes.
  */
 #include "store/parts/seams.h"
 
@@ -20,16 +20,16 @@
 
 #include <string.h>
 
-#define SEAMS_LEAF 64u /* bits, at most */
+#define SEAMS_LEAF 64u /* the most bits in a leaf */
 
-/* How many bits of each byte of a row are packed. */
+/* Computes how many bits of each byte of a row are packed. */
 static void count_bits(const struct ts_shape *shape, uint8_t *width) {
   for (uint32_t i = 0; i < shape->n_slots; i++) {
     const struct ts_slot *slot = &shape->slot[i];
     for (uint32_t k = 0; k < (slot->bits + 7u) / 8; k++) {
       uint8_t bits = (uint8_t)(slot->bits - 8 * k < 8 ? slot->bits - 8 * k : 8);
       uint8_t *at = &width[slot->offset + k];
-      *at = *at < bits ? bits : *at; /* slots may share a place */
+      *at = *at < bits ? bits : *at; /* slots may overlap */
     }
   }
 }
@@ -38,7 +38,8 @@ static bool is_back(const struct seams *m, uint32_t byte) {
   return m->front != NULL && (m->front[byte / 8] >> byte % 8 * 8 & 0xFF) == 0;
 }
 
-/* Where each byte of a row is in the packed state, and its end. */
+/* Sets before[i] to the bit offset of the row's byte i in the packed state, and before[stride]
+ * to the total. */
 static void place_bytes(struct seams *m, const uint8_t *width, uint32_t stride,
                         uint32_t *before) {
   uint32_t at[2] = {m->header, m->header};
@@ -54,7 +55,7 @@ static void place_bytes(struct seams *m, const uint8_t *width, uint32_t stride,
   m->bits = before[stride] = m->front == NULL ? at[0] : at[1];
 }
 
-/* Marks where a component begins, in both halves. */
+/* Marks where a component starts, in each half. */
 static void mark_component(struct seams *m, const struct ts_component *c, const uint8_t *width,
                            const uint32_t *before) {
   bool marked[2] = {false, false};
@@ -76,7 +77,7 @@ static void find_seams(const struct ts_shape *shape, const uint8_t *width,
     mark_component(m, &shape->component[i], width, before);
 }
 
-/* The marked bit in [least, most] next to `target`, or `target`. */
+/* The marked bit in [least, most] that is closest to `target`; `target` if there is none. */
 static uint32_t nearest(const uint64_t *marks, uint32_t least, uint32_t most, uint32_t target) {
   for (uint32_t d = 0; d <= SEAMS_LEAF; d++) {
     if (target + d <= most && bits_test(marks, target + d))
@@ -94,9 +95,9 @@ uint32_t seams_component_end(const struct seams *m, uint32_t from) {
   return end < m->bits ? end : m->bits;
 }
 
-/* The end of the leaf that begins at bit `from` of a piece that ends at `limit`. Leaves are
- * of about equal size, no more than need be, and end where a component ends if one
- * does, else a slot. */
+/* The end of the leaf that starts at bit `from` of a range that ends at `limit`. The range gets
+ * as few leaves as possible, of about equal size. They end at a component boundary if possible,
+ * and otherwise at a slot boundary. */
 static uint32_t leaf_end(const struct seams *m, uint32_t from, uint32_t limit) {
   uint32_t rest = limit - from, parts = (rest + SEAMS_LEAF - 1) / SEAMS_LEAF;
   if (parts <= 1)
@@ -110,13 +111,13 @@ static uint32_t leaf_end(const struct seams *m, uint32_t from, uint32_t limit) {
   return bits_test(m->component, end) ? end : nearest(m->slot, least, most, target);
 }
 
-/* How much a slot may vary, roughly, in bits: what its type allows, but not more than
- * the log of the number of actions that write it; nothing if none does. */
+/* Guesses how much each slot varies, in bits: its width, but at most the logarithm of the
+ * number of actions that write it, and so 0 if none does. */
 static void weigh_slots(const struct ts_shape *shape, uint32_t *weight) {
   const struct ts_rows *writes = &shape->writes;
   struct sets_walk walk;
   struct ts_range range;
-  /* First only where ranges begin and end. */
+  /* Record only the ends of each range; the prefix sums below give the counts. */
   for (uint32_t a = 0; writes->start != NULL && a < shape->n_actions; a++)
     for (sets_begin(&walk, shape, writes, a); sets_next(&walk, &range);) {
       weight[range.first]++;
@@ -130,7 +131,7 @@ static void weigh_slots(const struct ts_shape *shape, uint32_t *weight) {
   }
 }
 
-/* A seam with about as much weight in front of it as after it. */
+/* The slot boundary that best balances the weights of the two halves. */
 static uint32_t middle_by_weight(const struct ts_shape *shape, const uint32_t *before,
                                  const struct seams *m, uint32_t *weight) {
   uint64_t sum = 0, front = 0, best = UINT64_MAX;
@@ -151,11 +152,11 @@ static uint32_t middle_by_weight(const struct ts_shape *shape, const uint32_t *b
 }
 
 enum {
-  SAMPLE_FIRST = 512, /* states that are looked at */
-  SAMPLE_SET = 2048   /* hashes that a set has room for */
+  SAMPLE_FIRST = 512, /* states of the sample that are used */
+  SAMPLE_SET = 2048   /* slots of the hash set */
 };
 
-/* How many of n numbers are different. */
+/* Counts the distinct values among the n values number[i] ^ (other[i] & flip). */
 static uint32_t count_different(const uint64_t *number, uint64_t flip, const uint64_t *other,
                                 uint32_t n, uint64_t *set) {
   uint32_t count = 0;
@@ -170,7 +171,7 @@ static uint32_t count_different(const uint64_t *number, uint64_t flip, const uin
   return count;
 }
 
-/* Adds slot i of each row of the sample to its sum. */
+/* XORs a hash of slot i into the sum of each row of the sample. */
 static void add_slot(const struct ts_shape *shape, const struct ts_batch *sample, uint32_t n,
                      uint32_t i, uint64_t *sum) {
   const struct ts_slot *slot = &shape->slot[i];
@@ -182,10 +183,10 @@ static void add_slot(const struct ts_shape *shape, const struct ts_batch *sample
   }
 }
 
-/* The seam for which the numbers of different halves in front and after are least, the
- * larger one first. Of a model with 2014 bits, cut in the middle of the bits, a state took
- * 15.4 bytes, because nearly all that varies was in one half; cut here, 6. The first
- * few hundred states lead to the same seam as a million does. */
+/* The slot boundary that minimises the number of distinct values of the more varied half, and
+ * then of the other. This matters: one model of 2014 bits takes 15.4 bytes per state if cut in
+ * the middle, because nearly all its variation is in one half, and 6 if cut here. The first few
+ * hundred states give the same boundary as a million do. */
 static uint32_t middle_by_sample(const struct ts_shape *shape, const uint32_t *before,
                                  const struct seams *m, const struct ts_batch *sample) {
   uint64_t set[SAMPLE_SET], front[SAMPLE_FIRST] = {0}, all[SAMPLE_FIRST] = {0};
@@ -226,7 +227,8 @@ uint32_t seams_count(const struct seams *m) {
   return n;
 }
 
-/* The halves are what is on either side of the middle, or better ones. */
+/* Starts from the cut at the middle, and sets m->front if halves_choose() finds a better
+ * split. */
 static void choose_halves(struct seams *m, const struct store_config *config,
                           const uint32_t *before, uint64_t *front) {
   const struct ts_shape *shape = config->shape;

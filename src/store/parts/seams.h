@@ -1,36 +1,38 @@
-/* seams.h - where the packed states of a shape are cut. See seams.c. */
+/* seams.h - chooses the seams: the bit offsets at which packed states are cut. See seams.c. */
 #ifndef CAIRN_STORE_PARTS_SEAMS_H
 #define CAIRN_STORE_PARTS_SEAMS_H
 
 #include "store/store.h"
 
 enum parts_form {
-  PARTS_PAIR,      /* two trees that share the leaves evenly; leaves of about equal size */
+  PARTS_PAIR,      /* two trees, one over each half of the state */
   PARTS_COMPONENTS /* a tree over each component of the shape */
 };
 
-/* Bitmaps of the bits in front of which a slot or a component begins. */
+/* `slot` and `component` are bitmaps over the packed state, of the offsets at which a slot or a
+ * component starts. */
 struct seams {
   enum parts_form form;
-  uint32_t bits, header; /* header: of the length in front */
+  uint32_t bits, header; /* bits of a packed state, and of the length that it starts with */
   uint32_t middle;       /* where the second tree of a pair begins */
   uint64_t *slot, *component;
-  uint64_t *front; /* masks of a row's words: the bits of the first tree of a pair; or NULL:
-                    * they are those in front of the middle */
-  size_t marks;    /* bytes of a bitmap */
+  /* A mask over a row's words: the bits of the first tree of a pair. If NULL, these are simply
+   * the bits before `middle`. */
+  uint64_t *front;
+  size_t marks; /* bytes of a bitmap */
   size_t size;
 };
 
-/* Finds them for packed states that begin with `header` bytes of length. False if the budget is
- * exhausted, and then there is nothing to close. */
+/* Finds the seams of packed states that start with `header` bytes of length. False if the
+ * budget is exhausted; there is then nothing to close. */
 bool seams_open(struct seams *, const struct store_config *, uint32_t header, enum parts_form);
 void seams_close(struct seams *, struct budget *);
 
-/* The end of the leaf that begins at bit `from`, and how many leaves there are. */
+/* The end of the leaf that starts at bit `from`. seams_count() gives the number of leaves. */
 uint32_t seams_next(const struct seams *, uint32_t from);
 uint32_t seams_count(const struct seams *);
-/* The end of the component that bit `from` is in. The length, if there is one, counts
- * with the first. */
+/* The end of the component that contains bit `from`. The header belongs to the first
+ * component. */
 uint32_t seams_component_end(const struct seams *, uint32_t from);
 
 #endif

@@ -1,24 +1,25 @@
-/* single.h - the parts of one row by itself, at one top.
+/* single.h - compares or numbers the part of a single row below one top.
  *
- * Where it is known what a row differs in from a state whose parts have numbers, only these
- * tops are looked at, and whether a part is the one that has a certain number is seen from
- * the keys, without any search. parts.h is for rows of which nothing is known.
+ * If a row is known to differ from a stored state at only some tops, only those need to be
+ * examined. Whether a part has a given number can be read from the keys, without a hash lookup.
+ * parts.h handles rows without such a reference state.
  */
 #ifndef CAIRN_STORE_PARTS_SINGLE_H
 #define CAIRN_STORE_PARTS_SINGLE_H
 
 #include "store/parts/parts.h"
 
-/* A row to be looked at. */
+/* An unpacked state. */
 struct single {
   const uint8_t *row;
   uint32_t length;
 };
 
-/* `down` in this file: a worker's numbers of parts, see parts.h.
+/* Whether the row's part at this top has this number, which must be in use.
  *
- * Has the row the part at this top that has this number, which some part has? `native`
- * in this file is a constant, false if p->cut.native is. */
+ * Throughout this file, `down` is the worker's scratch array parts_work.down, and `native` is a
+ * constant that must be false if p->cut.native is.
+ */
 CUT_INLINE bool single_is(const struct parts *p, uint32_t *down, const struct single *row,
                           uint32_t top, uint32_t number, bool native) {
   const struct parts_span *span = &p->span[top];
@@ -40,7 +41,7 @@ CUT_INLINE bool single_is(const struct parts *p, uint32_t *down, const struct si
   return differs == 0;
 }
 
-/* The number of a key at a place, a new one if `add`. */
+/* The number of a key at a position, which is inserted if `add`; otherwise as below. */
 CUT_INLINE uint32_t single_key(struct parts *p, uint32_t place, uint64_t key, bool add) {
   struct nodes *nodes = &p->place[place].nodes;
   uint64_t hash = nodes_hash(nodes, key);
@@ -50,8 +51,8 @@ CUT_INLINE uint32_t single_key(struct parts *p, uint32_t place, uint64_t key, bo
   return number;
 }
 
-/* The number of the row's part at a top; NODES_NONE: it has none or, if `add`, memory ran
- * out. */
+/* The number of the row's part at a top. NODES_NONE if it is unknown or, with `add`, if memory
+ * ran out. */
 CUT_INLINE uint32_t single_number(struct parts *p, uint32_t *down, const struct single *row,
                                   uint32_t top, bool add, bool native) {
   const struct parts_span *span = &p->span[top];

@@ -36,7 +36,7 @@ uint64_t tuples_used(const struct tuples *t) {
   return t->end + tables(t);
 }
 
-/* Room for one epoch more; false if memory ran out. */
+/* Reserves memory for one more epoch; false if memory ran out. */
 static bool reserve_epoch(struct tuples *t) {
   if (t->epochs < t->room)
     return true;
@@ -72,7 +72,7 @@ bool tuples_begin(struct tuples *t, const uint8_t *width) {
   uint8_t *next = t->width + (size_t)t->epochs * t->fields;
   uint32_t bits = 0;
   for (uint32_t k = 0; k < t->fields; k++) {
-    struct tuples_field *field = &t->field[k]; /* at first of no bits */
+    struct tuples_field *field = &t->field[k]; /* initially of width 0 */
     field->at = bits;
     field->width = field->width > width[k] ? field->width : width[k];
     next[k] = (uint8_t)field->width;
@@ -101,7 +101,7 @@ bool tuples_reserve(struct tuples *t) {
 }
 
 void tuples_add(struct tuples *t, const uint64_t *tuple) {
-  for (uint32_t i = 0; i < t->words; i++) /* whole words: nothing is after yet */
+  for (uint32_t i = 0; i < t->words; i++) /* whole words, since nothing follows yet */
     memcpy(t->data + t->end + 8 * i, &tuple[i], sizeof *tuple);
   t->end += t->last.bytes;
   t->n++;
@@ -119,7 +119,7 @@ static uint32_t epoch_of(const struct tuples *t, uint64_t id) {
   return low;
 }
 
-/* A field of up to 32 bits; bytes after the data may be read. */
+/* Reads a field of up to 32 bits. It may read into the slack after the data. */
 static inline uint32_t field_at(const uint8_t *tuple, uint32_t from, uint32_t bits) {
   uint64_t word;
   memcpy(&word, tuple + from / 8, 8);

@@ -1,11 +1,11 @@
-/* tuples.h - numbers of components, one after the other without gaps, by id.
+/* tuples.h - an array of bit-packed tuples of component numbers, indexed by id.
  *
- * A number has as many bits as the largest so far needs. When one outgrows its field an
- * epoch ends: from the next tuple on all have the wider field, while those before stay as
- * they are. Which epoch a tuple belongs to follows from its id, for ids ascend; there are
- * at most as many epochs as a tuple has bits, and nothing is ever written again.
+ * A field has as many bits as its largest number so far needs. When a number outgrows its
+ * field, a new epoch starts: later tuples have the wider field, and earlier ones stay as they
+ * are. Ids ascend, so a tuple's epoch follows from its id. There are at most as many epochs as
+ * a tuple has bits, and nothing is ever rewritten.
  *
- * Who works with tuples has them in words, in the fields of the last epoch.
+ * Callers hold a "working tuple": an array of words in the layout of the last epoch.
  */
 #ifndef CAIRN_STORE_PARTS_TUPLES_H
 #define CAIRN_STORE_PARTS_TUPLES_H
@@ -25,10 +25,10 @@ struct tuples_epoch {
 };
 
 struct tuples_field {
-  uint32_t at, width; /* first bit, and bits */
+  uint32_t at, width; /* first bit, and number of bits */
 };
 
-struct tuples_ones { /* the bits of a field in a tuple of two words */
+struct tuples_ones { /* the mask of a field in a tuple of two words */
   uint64_t word[2];
 };
 
@@ -39,59 +39,60 @@ struct tuples {
   uint8_t *data; /* all tuples */
   uint64_t end, capacity;
   struct tuples_epoch *epoch;
-  uint8_t *width; /* of each epoch and field, bits, at most 32 */
+  uint8_t *width; /* bits of each field, by epoch; at most 32 */
   uint32_t epochs, room;
-  struct tuples_epoch last;   /* a copy */
+  struct tuples_epoch last;   /* a copy of the last epoch */
   struct tuples_field *field; /* of the last epoch */
-  struct tuples_ones *ones;   /* the same, for tuples of at most TUPLES_PAIR words */
-  uint32_t words;             /* of its tuples */
-  uint64_t mask;              /* of the last word's bits */
+  struct tuples_ones *ones;   /* their masks, for tuples of at most TUPLES_PAIR words */
+  uint32_t words;             /* of a working tuple */
+  uint64_t mask;              /* the used bits of its last word */
 };
 
-/* False if the budget is exhausted, and then there is nothing to close. */
+/* False if the budget is exhausted; there is then nothing to close. */
 bool tuples_open(struct tuples *, struct budget *, uint32_t fields);
 void tuples_close(struct tuples *);
-/* Bytes taken from the budget, and of those the bytes in use. */
+/* Bytes taken from the budget, and bytes in use. */
 uint64_t tuples_reserved(const struct tuples *);
 uint64_t tuples_used(const struct tuples *);
 
-/* Words that a tuple in work must have room for, whatever the epoch. */
+/* The words to allocate for a working tuple, enough for any epoch. */
 static inline size_t tuples_most_words(const struct tuples *t) {
   return (size_t)t->fields / 2 + 3;
 }
 
-/* Begins an epoch with fields of at least that many bits: a tuple in work is to be laid again.
- * False, and nothing changed, if memory ran out. */
+/* Starts an epoch with fields of at least these widths. Working tuples become invalid. False,
+ * and nothing changes, if memory ran out. */
 bool tuples_begin(struct tuples *, const uint8_t *width);
-/* Room for one tuple more. There must be an epoch. */
+/* Reserves memory for one more tuple; false if memory ran out. There must be an epoch. */
 bool tuples_reserve(struct tuples *);
-/* Works out `ones`. */
+/* Computes `ones` from `field`. */
 void tuples_find_ones(struct tuples *);
-/* Writes it, if there is room. */
+/* Appends a tuple, after tuples_reserve(). */
 void tuples_add(struct tuples *, const uint64_t *tuple);
 
-/* The numbers of a tuple: that of field k goes to number[place[k]]. */
+/* Unpacks a tuple: field k goes to number[position[k]]. */
 void tuples_numbers(const struct tuples *, uint64_t id, const uint32_t *place,
                     uint32_t *number);
-/* A tuple of an epoch before the last one, in the last one's fields. */
+/* Loads a tuple of an earlier epoch in the layout of the last one. */
 void tuples_load_old(const struct tuples *, uint64_t id, uint64_t *tuple);
 
 /* See room/save.h. */
 void tuples_save(const struct tuples *, struct sink *);
 bool tuples_restore(struct tuples *, struct sink *);
 
-/* A sentence naming the first broken invariant, or NULL. */
+/* A description of the first broken invariant, or NULL. */
 const char *tuples_check(const struct tuples *);
 
 static inline bool tuples_is_last(const struct tuples *t, uint64_t id) {
   return __builtin_expect(id >= t->last.first, 1);
 }
 
+/* The address of a tuple of the last epoch. */
 static inline const uint8_t *tuples_place(const struct tuples *t, uint64_t id) {
   return t->data + t->last.offset + (id - t->last.first) * t->last.bytes;
 }
 
-/* Prefetches a tuple, if it is of the last epoch. */
+/* Prefetches a tuple if it belongs to the last epoch. */
 static inline void tuples_prefetch(const struct tuples *t, uint64_t id) {
   if (!tuples_is_last(t, id))
     return;
@@ -100,7 +101,7 @@ static inline void tuples_prefetch(const struct tuples *t, uint64_t id) {
   prefetch_read(at + t->last.bytes - 1);
 }
 
-/* A tuple; the word after it is zero. */
+/* Loads a working tuple, followed by a zero word. */
 static inline void tuples_load(const struct tuples *t, uint64_t id, uint64_t *tuple) {
   tuple[t->words] = 0;
   if (!tuples_is_last(t, id)) {
@@ -113,7 +114,8 @@ static inline void tuples_load(const struct tuples *t, uint64_t id, uint64_t *tu
   tuple[t->words - 1] &= t->mask;
 }
 
-/* A tuple of at most TUPLES_PAIR words, as most are, in registers. `room`: for one tuple. */
+/* Most tuples have at most this many words, and are handled in registers. Below, `scratch` is a
+ * buffer for one working tuple. */
 #define TUPLES_PAIR 2u
 typedef unsigned __int128 tuples_pair;
 
@@ -136,7 +138,7 @@ static inline tuples_pair tuples_load_pair(const struct tuples *t, uint64_t id,
   return low | (tuples_pair)(high & t->mask) << 64;
 }
 
-/* Bits of a number of that width. */
+/* A mask of the field's width. */
 static inline uint64_t tuples_ones(struct tuples_field field) {
   return (UINT64_C(1) << field.width) - 1;
 }
@@ -145,7 +147,7 @@ static inline uint32_t tuples_pair_get(tuples_pair tuple, struct tuples_field fi
   return (uint32_t)((uint64_t)(tuple >> field.at % 128) & tuples_ones(field));
 }
 
-/* A field of a tuple in work. */
+/* Reads a field of a working tuple. */
 static inline uint32_t tuples_get(const uint64_t *tuple, struct tuples_field field) {
   const uint64_t *word = tuple + field.at / 64;
   uint32_t from = field.at % 64;
@@ -153,7 +155,7 @@ static inline uint32_t tuples_get(const uint64_t *tuple, struct tuples_field fie
   return (uint32_t)(bits & tuples_ones(field));
 }
 
-/* Sets a field that is 0. */
+/* Sets a field, which must be 0. */
 static inline void tuples_set(uint64_t *tuple, struct tuples_field field, uint32_t number) {
   uint64_t *word = tuple + field.at / 64;
   uint32_t from = field.at % 64;
@@ -161,7 +163,6 @@ static inline void tuples_set(uint64_t *tuple, struct tuples_field field, uint32
   word[1] |= (uint64_t)number >> 1 >> (63 - from);
 }
 
-/* Makes a field 0. */
 static inline void tuples_clear(uint64_t *tuple, struct tuples_field field) {
   uint64_t *word = tuple + field.at / 64, mask = tuples_ones(field);
   uint32_t from = field.at % 64;
@@ -169,7 +170,7 @@ static inline void tuples_clear(uint64_t *tuple, struct tuples_field field) {
   word[1] &= ~(mask >> 1 >> (63 - from));
 }
 
-/* Is a stored tuple this one? `room`: for one tuple. */
+/* Whether the stored tuple `id` equals this working tuple. */
 static inline bool tuples_same(const struct tuples *t, uint64_t id, const uint64_t *tuple,
                                uint64_t *room) {
   uint64_t differs = 0;

@@ -1,11 +1,12 @@
-/* vary.c - the units of a shape, and how they vary in a sample. See vary.h. */
+/* vary.c - finds the units of a shape and counts their values in a sample. See vary.h. */
 #include "store/parts/vary.h"
 
 #include "base/bits.h"
 
 #include <string.h>
 
-/* Slots are aligned by their size, so those that share bytes lie in the largest of them. */
+/* Computes the size and the mask of the unit that starts at each byte. Slots are aligned to
+ * their size, so overlapping ones lie within the largest of them. */
 static void find_extents(const struct ts_shape *shape, uint8_t *extent, uint32_t *mask) {
   for (uint32_t i = 0; i < shape->n_slots; i++) {
     const struct ts_slot *slot = &shape->slot[i];

@@ -1,9 +1,9 @@
-/* vary.h - what varies in a sample of states, and how many different values it has there.
+/* vary.h - measures how parts of the state vector vary in a sample of states.
  *
- * A unit is a slot, or slots that share bytes. A set of units has in each row of the sample a
- * sum, the xor of a hash for each unit: rows that agree in all of them have the same sum. So a
- * unit is added to a set, or taken out, in one pass (vary_flip), and what a table of the set's
- * values would hold is the number of different sums (vary_count).
+ * A unit is a slot, or several slots that overlap. For a set of units, each row of the sample
+ * has a sum: the XOR of one hash per unit. Rows that agree on all these units have the same
+ * sum. So a unit is added to a set or removed from it in one pass (vary_flip), and the number
+ * of distinct sums (vary_count) is the number of entries that a table for the set would have.
  */
 #ifndef CAIRN_STORE_PARTS_VARY_H
 #define CAIRN_STORE_PARTS_VARY_H
@@ -15,7 +15,7 @@
 struct vary_unit {
   uint32_t offset, bytes; /* in a row */
   uint32_t component;
-  uint32_t mask; /* bits that some value needs; 0: none */
+  uint32_t mask; /* the bits that its values need */
   bool varies;   /* in the sample */
 };
 
@@ -23,21 +23,21 @@ struct vary {
   struct budget *budget;
   size_t size;
   const struct ts_batch *sample;
-  uint32_t n_rows; /* that are looked at, */
-  size_t step;     /* and the bytes from one to the next */
+  uint32_t n_rows; /* rows of the sample that are used */
+  size_t step;     /* bytes from one of them to the next */
   uint32_t n_units;
-  struct vary_unit *unit; /* by offset */
-  uint64_t *set;          /* [set_slots] */
+  struct vary_unit *unit; /* sorted by offset */
+  uint64_t *set;          /* [set_slots]: a hash set for vary_count() */
   uint32_t set_slots;
 };
 
-/* Looks at up to `rows` of the sample, spread over it. False if the budget is exhausted, and
- * then there is nothing to close. The sample must stay. */
+/* Uses up to `rows` evenly spaced rows of the sample, which must outlive it. False if the
+ * budget is exhausted; there is then nothing to close. */
 bool vary_open(struct vary *, const struct ts_shape *, const struct ts_batch *sample,
                uint32_t rows, struct budget *);
 void vary_close(struct vary *);
 
-/* The unit's value in one of the rows looked at. */
+/* The unit's value in one of the rows used. */
 static inline uint32_t vary_value(const struct vary *v, const struct vary_unit *unit,
                                   uint32_t row) {
   const uint8_t *bytes = v->sample->rows + row * v->step + unit->offset;
@@ -49,9 +49,9 @@ static inline uint32_t vary_value(const struct vary *v, const struct vary_unit *
   return value & unit->mask;
 }
 
-/* Adds a unit to a set, or takes it out. */
+/* Adds a unit to a set, or removes it, by updating the sums of all rows. */
 void vary_flip(const struct vary *, uint32_t unit, uint64_t *sum);
-/* How many of N sums are different. */
+/* The number of distinct values among the first `rows` sums. */
 uint32_t vary_count(const struct vary *, const uint64_t *sum, uint32_t rows);
 
 #endif

@@ -1,26 +1,25 @@
-/* work.c - numbering the parts of many rows at once: what each worker does by itself.
+/* work.c - numbers the parts of a batch of rows, and turns numbers back into states.
  *
- * A batch goes place by place, not row by row: for all rows the number of their part
- * there, children first. Where a row's part is that of the row before, as most are
- * among successors of one state, so is its number: no look-up. That is the incremental
- * insertion of Laarman, van de Pol, Weber ("Parallel recursive state compression for
- * free", SPIN 2011, section 3) with a sibling in place of the parent, and needs to know
- * nothing about where rows come from. Before the others are looked up, their slots are
- * prefetched. The last row's parts are kept for the next batch, and a place where no row
- * of a batch differs costs nothing but a look: its column has been filled before.
+ * A batch is processed by tree position, children first, not by row. Where a row's part equals
+ * that of the previous row, as most do among the successors of one state, so does its number,
+ * and no lookup is needed. This is the incremental insertion of Laarman, van de Pol, Weber
+ * ("Parallel recursive state compression for free", SPIN 2011, section 3) with a sibling in
+ * place of the parent, so it need not know where rows come from. The slots of the other rows
+ * are prefetched before they are looked up. The last row's parts are kept for the next batch,
+ * so a position at which no row differs costs only one test: its column is already filled.
  */
 #include "store/parts/parts.h"
 
 #include <string.h>
 
 #define WORK_INLINE static inline __attribute__((always_inline))
-#define PARTS_LARGE (256u << 10) /* bytes of a table that caches may not hold */
+#define PARTS_LARGE (256u << 10) /* tables above this size are prefetched */
 
-/* What a column of ids is, between batches: filled with the number of the last row, to be
- * filled with that, or there is no such number. */
+/* The state of a column of ids between batches. FILLED: every entry holds the last row's
+ * number. MIXED: only the first entry does. NONE: the last row has no number. */
 enum { COLUMN_FILLED = 0, COLUMN_NONE = 1, COLUMN_MIXED = 2 };
 
-/* Forgets the row in front of the next batch. */
+/* Forgets the numbers of the previous row. */
 static void forget_row(struct parts_work *w) {
   memset(w->column, COLUMN_NONE, w->parts->places);
   memset(w->older, UINT8_MAX, w->parts->places * sizeof *w->older); /* NODES_NONE */
@@ -58,7 +57,7 @@ void parts_cut(struct parts_work *w, const struct ts_batch *batch, uint32_t from
   cut_rows(&w->parts->cut, &w->before, batch, from, n, w->key, w->differs);
 }
 
-/* The keys of the rows at a place: a leaf's bits, or the pair of its children's numbers. */
+/* The keys of the rows at one position: a leaf's bits, or the numbers of its two children. */
 struct keys {
   const uint64_t *leaf;
   const uint32_t *left, *right;
@@ -72,12 +71,12 @@ static inline struct keys keys_of(const struct parts_work *w, uint32_t k) {
                        .right = w->id + place->right * PARTS_COLUMN + 1};
 }
 
-/* `inner` in these: a constant, whether the place is no leaf. */
+/* Here and below, `inner` says that the position is not a leaf. It should be a constant. */
 WORK_INLINE uint64_t key_at(const struct keys *keys, uint32_t i, bool inner) {
   return inner ? keys->left[i] | (uint64_t)keys->right[i] << 32 : keys->leaf[i];
 }
 
-/* Prefetches what the look-ups of the rows that differ will read. */
+/* Prefetches what the lookups of the rows in the bit set `rows` will read. */
 static void prefetch_rows(const struct nodes *nodes, struct keys keys, uint64_t rows,
                           bool inner) {
   uint64_t hash[PARTS_BATCH];
@@ -91,7 +90,7 @@ static void prefetch_rows(const struct nodes *nodes, struct keys keys, uint64_t 
     nodes_prefetch_key(nodes, hash[i]);
 }
 
-/* Puts a number to the rows [from, to), and to some after. */
+/* Writes a number to id[from .. to), and to up to 8 entries after that. */
 static inline void put_number(uint32_t *id, uint32_t from, uint32_t to, uint32_t number) {
   do {
     for (uint32_t i = 0; i < 8; i++)
@@ -100,11 +99,13 @@ static inline void put_number(uint32_t *id, uint32_t from, uint32_t to, uint32_t
   } while (from < to);
 }
 
-/* Numbers the parts of n rows at one place. Returns n, or the rows done before memory
- * ran out. A successor of the same state as the row before has that state's part again, if it
- * is not this one that it changes: so what was there last but one is compared first.
+/* Numbers the parts of n rows at position k. Returns n, or the number of rows done before
+ * memory ran out. When a part changes between siblings, it usually changes back to the parent's
+ * value in the next row, so the last value but one is tried before the table.
  *
- * The table is copied, so that the compiler knows that storing numbers does not change it. */
+ * The table's struct is copied, so that the compiler knows that storing numbers does not change
+ * it.
+ */
 WORK_INLINE uint32_t number_rows(struct parts_work *w, uint32_t k, uint32_t n, bool add,
                                  bool inner) {
   struct parts *p = w->parts;
@@ -156,7 +157,7 @@ static uint32_t number_part(struct parts_work *w, uint32_t k, uint32_t n, bool a
   return (k < w->parts->leaves ? number_leaf : number_inner)(w, k, n, add);
 }
 
-/* No row differs at this place from the row before the batch: all have its number. */
+/* Fills the column with the previous row's number, when no row differs at this position. */
 static void fill_column(struct parts_work *w, uint32_t k) {
   uint32_t *id = w->id + k * PARTS_COLUMN;
   put_number(id, 0, PARTS_BATCH + 1, id[0]);
@@ -181,11 +182,11 @@ uint32_t parts_number(struct parts_work *w, uint32_t n, bool add) {
       n = number_part(w, k, n, add);
   }
   if (n < cut)
-    forget_row(w); /* the next row is compared with one that has no numbers */
+    forget_row(w); /* the last row that was cut has no numbers */
   return n;
 }
 
-/* With the numbers at the tops in work->down, finds those of all parts, and the leaves; false:
+/* Given the numbers at the tops in w->down, finds those of all parts, and the leaves. False if
  * some part does not exist. */
 static bool descend(const struct parts_work *w) {
   const struct parts *p = w->parts;
@@ -218,11 +219,11 @@ void parts_assemble_leaf(const struct parts_work *w, uint64_t leaf) {
 uint32_t parts_unrow(const struct parts_work *w, uint8_t *row) {
   const struct parts *p = w->parts;
   cut_join(&p->cut, w->leaf, row);
-  uint64_t length = w->leaf[0] & p->cut.length_mask; /* how packed states begin */
+  uint64_t length = w->leaf[0] & p->cut.length_mask; /* a packed state starts with this */
   return pack_finish(p->pack, (const uint8_t *)&length, row);
 }
 
-/* A bitmap for every place of the parts that some state has. */
+/* For each position, a bitmap of the parts that some state uses. */
 struct parts_marks {
   struct parts_work *work;
   uint64_t **live;
