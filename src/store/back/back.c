@@ -1,13 +1,13 @@
-/* back.c - adding states with their way back, and choosing which are kept whole.
+/* back.c - adds states with their backedges, and chooses the anchors.
  *
- * An anchor is a state that is kept whole although it has a way back. A new state becomes one
- * if it is `apart` events or more from the known one in front of it; if more than one of
- * `apart` states is one already, four times as many events, for where states branch, most can
- * be at one distance.
+ * An anchor is a state that is kept in full although it has a backedge. A new state may become
+ * one if it is at least `anchor_gap` events from the nearest state kept in full. Once one state
+ * in `anchor_gap` is kept in full, four times that distance is required, because in a branching
+ * state space most states can be at the same distance.
  *
- * Every way ends at a state without a way back, or at an anchor, which stays. So it need not
- * lead to an initial state: a backedge that was replaced by a shorter one (backedges_set) may
- * lead to a state that was reached from its own by way of an anchor.
+ * Every path of backedges reaches an anchor or a state without a backedge, and these are never
+ * dropped. So it need not lead to an initial state: after backedges_set(), backedges may form a
+ * cycle through an anchor.
  */
 #include "store/back/back.h"
 
@@ -48,9 +48,9 @@ uint64_t back_distance(const struct back *b, uint64_t state, uint64_t most) {
 
 /* ---- anchors ---- */
 
-/* Whether the next state, reached from this one, becomes an anchor. */
+/* Whether the next state, with this parent, becomes an anchor. */
 static bool is_anchor(const struct back *b, uint64_t parent) {
-  enum { LOOK = 4, FAR = 4 }; /* one of LOOK states is looked at: to walk back takes time */
+  enum { LOOK = 4, FAR = 4 }; /* walking back is slow, so test only some states */
   uint64_t apart = b->apart;
   if (apart == 0 || b->edges.n % LOOK != 0)
     return false;
@@ -95,7 +95,7 @@ void back_shed(struct back *b, uint64_t first) {
   enum { BEFORE = 512 };
   if (b->window_first == UINT64_MAX)
     b->window_first = b->window_from = b->edges.n;
-  uint64_t before = BEFORE + b->edges.n / pack_bytes(b->pack); /* a byte a state, and some */
+  uint64_t before = BEFORE + b->edges.n / pack_bytes(b->pack); /* about a byte per state */
   first = first > before ? first - before : 0;
   if (first <= b->window_first)
     return;
@@ -104,7 +104,7 @@ void back_shed(struct back *b, uint64_t first) {
     vectors_release(&b->window, first - b->window_from);
 }
 
-/* ---- the rest ---- */
+/* ---- statistics, checks and checkpoints ---- */
 
 uint64_t back_reserved(const struct back *b) {
   return vectors_reserved(&b->whole) + events_reserved(&b->events) +

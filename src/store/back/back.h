@@ -1,8 +1,9 @@
-/* back.h - states as a way back to a state that is known, and the few that are known.
+/* back.h - the states of the ComBack store: backedges, and the few states kept in full.
  *
- * Known are those kept whole (all that have no way back, and some anchors on the ways of the
- * others), and those of a window: open states, which will be asked for soon anyway. All others
- * are found again by firing the events of the way forth (rebuild.h).
+ * A state is "known" if its packed form is in memory. That holds for states without a backedge,
+ * for anchors (states kept in full to shorten the paths of others), and for those in the
+ * window: the open states, which will be needed soon anyway. Any other state is reconstructed
+ * by following backedges to a known state and firing the events of that path (rebuild.h).
  */
 #ifndef CAIRN_STORE_BACK_BACK_H
 #define CAIRN_STORE_BACK_BACK_H
@@ -18,38 +19,38 @@
 struct index;
 
 struct back {
-  const struct ts *ts; /* to fire events again; NULL: all states are kept whole */
+  const struct ts *ts; /* to fire events again; NULL: all states are kept in full */
   struct budget *budget;
   struct pack *pack;
   struct events events;
   struct backedges edges;
-  struct vectors whole; /* in the order of their numbers */
-  struct vectors
-      window; /* in BUDGET_OPEN: of the states from number window_from on, of which those */
-  uint64_t window_from;  /* from window_first on are there */
-  uint64_t window_first; /* UINT64_MAX: there is no window */
-  uint64_t work_bytes;   /* that all workers took to rebuild states, */
-  uint64_t fired;        /* and the events that they fired */
-  uint64_t apart;        /* events from one anchor to the next; 0: there are none */
-  /* By which choices.h tells the outcomes of an action apart; hash NULL: events have their
-   * choices. */
+  struct vectors whole;  /* the states kept in full, in the order of their ids */
+  struct vectors window; /* the most recent states, in BUDGET_OPEN */
+  uint64_t window_from;  /* id of the window's item 0 */
+  uint64_t window_first; /* first id still in the window; UINT64_MAX: there is no window */
+  uint64_t work_bytes;   /* taken by all workers for reconstruction */
+  uint64_t fired;        /* events fired or undone for it */
+  uint64_t apart;        /* events from one anchor to the next; 0: no anchors */
+  /* What choices.h needs to distinguish the outcomes of an action. If `hash` is NULL, backedges
+   * record the exact choice instead. */
   const struct hash *hash;
   const struct index *index;
   uint64_t hash_mask;
 };
 
-/* False if the budget is exhausted; it can be closed then, too. */
+/* False if the budget is exhausted; it can still be closed. */
 bool back_open(struct back *, const struct ts_shape *, const struct ts *, struct budget *);
 void back_close(struct back *);
 
-/* How a state was reached; parent BACKEDGES_NONE: it has no way back. */
+/* How a state was reached. If `parent` is BACKEDGES_NONE, it gets no backedge. */
 struct back_way {
   uint64_t parent;
   struct ts_event event;
 };
 
-/* What adding the next state will need is there; false if memory ran out. `packed` is the
- * state, of that many bytes. Then back_add() adds it. */
+/* A state is added in two steps. back_reserve() fills this struct and reserves memory for a
+ * state of this packed size; it returns false if memory ran out. back_add() then cannot
+ * fail. */
 struct back_next {
   struct backedge edge;
   bool whole;
@@ -57,15 +58,15 @@ struct back_next {
 bool back_make(struct back *, struct back_way, uint32_t bytes, struct back_next *);
 void back_add(struct back *, const struct back_next *, const uint8_t *packed, uint32_t bytes);
 
-/* From now on the states from number `first` on are kept in the window, and some before it,
- * which are reached again more often than older ones. */
+/* Advances the window, or opens it on the first call. It keeps the states from id `first` on,
+ * and some just before, which are matched more often than older ones. */
 void back_shed(struct back *, uint64_t first);
 
-/* How many events a state is from the known one in front of it, but not those of the window;
- * `most` if it is farther. */
+/* The number of backedges from a state to the nearest one kept in full, up to `max`. The window
+ * does not count. */
 uint64_t back_distance(const struct back *, uint64_t state, uint64_t most);
 
-/* Where a state is that is known, packed; NULL: it is not. */
+/* The packed form of a known state; NULL if it is not known. */
 static inline const uint8_t *back_known(const struct back *b, uint64_t state) {
   if (state >= b->window_first)
     return vectors_at(&b->window, state - b->window_from);
@@ -74,7 +75,7 @@ static inline const uint8_t *back_known(const struct back *b, uint64_t state) {
   return NULL;
 }
 
-/* Whether a known state is this one. */
+/* Whether a known state equals this packed state. */
 static inline bool back_same(const struct back *b, const uint8_t *known, const uint8_t *packed,
                              uint32_t bytes) {
   uint32_t header = b->whole.header;
@@ -82,7 +83,7 @@ static inline bool back_same(const struct back *b, const uint8_t *known, const u
          vectors_equal(known + header, packed + header, bytes - header);
 }
 
-/* Bytes taken from the budget; of BUDGET_STORE, which the window is not in. */
+/* Bytes taken from BUDGET_STORE, which excludes the window. */
 uint64_t back_reserved(const struct back *);
 const char *back_check(const struct back *);
 

@@ -1,9 +1,9 @@
-/* backedges.c - backedges packed by blocks.
+/* backedges.c - bit-packed backedges, in blocks.
  *
- * Within a block all entries are equally wide, so that one is found by a multiplication. Blocks
- * are small, so that the one far or rare backedge costs 256 entries a few bits, and not all
- * that come later; and a block that must become wider is copied at once, which happens at most
- * as often as it has bits. Read backedges_get() in the header first.
+ * All entries of a block have the same width, so one is found by a multiplication. Blocks are
+ * small, so an unusually distant parent or rare event widens only 256 entries and not all later
+ * ones. A block that must become wider is copied at once, which happens at most once per bit.
+ * Read backedges_get() in the header first.
  */
 #include "store/back/backedges.h"
 
@@ -17,7 +17,7 @@ void backedges_init(struct backedges *b, struct budget *budget) {
   *b = (struct backedges){.budget = budget};
 }
 
-/* Bytes of a block's entries, with room to read whole words. */
+/* The size of a block's entries, plus slack for whole-word accesses. */
 static size_t block_bytes(uint32_t distance_bits, uint32_t event_bits) {
   return (size_t)BACKEDGES_BLOCK / 8 * (distance_bits + event_bits) + 8;
 }
@@ -41,8 +41,8 @@ void backedges_free(struct backedges *b) {
   backedges_init(b, b->budget);
 }
 
-/* As backedges_read(): one word holds the bits wherever in a byte they begin, because they are
- * at most 56; after the last entry block_bytes() has room for a whole one. */
+/* The counterpart of backedges_read(). At most 56 bits fit one word at any bit offset, and
+ * block_bytes() leaves slack for a whole word after the last entry. */
 static void write_bits(uint8_t *bytes, uint64_t at, uint32_t width, uint64_t value) {
   uint64_t word, mask = bits_lowest(width) << at % 8;
   memcpy(&word, bytes + at / 8, sizeof word);
@@ -50,7 +50,7 @@ static void write_bits(uint8_t *bytes, uint64_t at, uint32_t width, uint64_t val
   memcpy(bytes + at / 8, &word, sizeof word);
 }
 
-/* The distance of a backedge as it is kept: see backedges_get(). */
+/* Encodes the distance to the parent; backedges_get() decodes it. */
 static uint64_t code_of(uint64_t state, uint64_t parent) {
   if (parent == BACKEDGES_NONE)
     return 0;
@@ -70,8 +70,8 @@ static uint64_t code_at(const struct backedges_block *block, uint32_t i, uint32_
   return backedges_read(block->at, at, block->distance_bits);
 }
 
-/* The entries of a block with other widths; the first n are in use. The old ones stay until the
- * new ones are there: if memory runs out, nothing is lost. */
+/* Copies the first n entries of a block into new memory with these widths. False, and nothing
+ * changes, if memory ran out. */
 static bool widen(struct backedges *b, struct backedges_block *block, uint32_t n,
                   uint32_t distance_bits, uint32_t event_bits) {
   size_t bytes = block_bytes(distance_bits, event_bits);
@@ -92,10 +92,10 @@ static bool widen(struct backedges *b, struct backedges_block *block, uint32_t n
   return true;
 }
 
-/* Of a full block the widths that its entries need, which the next one begins with: they say
- * more of its future than its own first entry, and less than the widths of the block, which
- * began with those of the one before and would never become less. The highest bit of the
- * largest value is that of all values together. */
+/* The widths that the entries of a full block need, with which the next block starts. They
+ * predict its needs better than its first entry does. The block's own widths would not do,
+ * because inherited widths would never shrink. ORing the values gives the highest bit of their
+ * maximum. */
 static void needed(const struct backedges_block *block, uint32_t *distance, uint32_t *event) {
   uint64_t codes = 0, events = 0;
   for (uint32_t i = 0; i < BACKEDGES_BLOCK; i++) {
@@ -107,7 +107,7 @@ static void needed(const struct backedges_block *block, uint32_t *distance, uint
   *event = bits_for(events + 1);
 }
 
-/* Makes room for block number i, the next. */
+/* Extends the array of blocks to include the next one, number i. */
 static bool make_room(struct backedges *b, uint64_t i) {
   if (i < b->room)
     return true;
@@ -123,7 +123,7 @@ static bool begin_block(struct backedges *b, uint32_t distance, uint32_t event) 
   if (!make_room(b, i))
     return false;
   if (b->block[i].at != NULL)
-    return true; /* made before, and then memory ran out elsewhere */
+    return true; /* left from an insertion that ran out of memory later */
   if (i > 0) {
     uint32_t last_distance, last_event;
     needed(&b->block[i - 1], &last_distance, &last_event);
@@ -134,8 +134,8 @@ static bool begin_block(struct backedges *b, uint32_t distance, uint32_t event) 
   return widen(b, &b->block[i], 0, distance, event);
 }
 
-/* Makes the widths of a block enough. Both only grow: the entries that are there need theirs.
- */
+/* Widens a state's block, in which n entries are used, until the backedge fits. Widths never
+ * shrink. */
 static bool fit(struct backedges *b, uint64_t state, uint32_t n, struct backedge edge) {
   struct backedges_block *block = &b->block[state / BACKEDGES_BLOCK];
   uint32_t distance = bits_for(code_of(state, edge.parent) + 1);

@@ -1,12 +1,15 @@
-/* choices.c - the same. A state's hash is not kept apart: that a row has it is found by looking
- * the row up in the state table, for the number of the state. */
+/* choices.c - finds the outcome of an action that a backedge stands for. See choices.h.
+ *
+ * Hashes are not stored by state. To test whether a row has the hash of a state, it is looked
+ * up in the state table, accepting only that state's id.
+ */
 #include "store/back/choices.h"
 
 #include "store/index/index.h"
 #include "store/store.h"
 
-/* The outcome of an action from choice *choice on, which becomes the next one; false: there is
- * none. */
+/* Fires the first outcome of the action from event->choice on, and advances the choice past it.
+ * False if there is none. */
 static bool fire_next(struct back *b, const uint8_t *state, uint32_t length,
                       struct ts_event *event, struct ts_edge *edge, uint8_t *row) {
   struct ts_batch one = {

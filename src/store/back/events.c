@@ -1,4 +1,4 @@
-/* events.c - a table of events that were used, and their numbers. */
+/* events.c - an array of events with a linear-probing hash table over it. See events.h. */
 #include "store/back/events.h"
 
 #include "store/room/save.h"
@@ -17,7 +17,7 @@ void events_free(struct events *e) {
   events_init(e, e->budget);
 }
 
-/* Where this event is, or the free slot where it would be. */
+/* The slot that holds this event, or the free one where it belongs. */
 static uint32_t *find(const struct events *e, struct ts_event event) {
   uint64_t key = (uint64_t)event.choice << 32 | event.action;
   uint64_t at = key * UINT64_C(0x9E3779B97F4A7C15) >> 32;
@@ -31,7 +31,7 @@ static uint32_t *find(const struct events *e, struct ts_event event) {
   }
 }
 
-/* Twice as many slots. */
+/* Doubles the hash table. */
 static bool grow(struct events *e) {
   enum { LEAST = 64 };
   uint64_t slots = e->slots == 0 ? LEAST : 2 * e->slots;

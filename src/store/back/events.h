@@ -1,8 +1,7 @@
-/* events.h - events by number, in the order in which they were first used.
+/* events.h - numbers events in the order of their first use.
  *
- * An event is eight bytes, but few of those that a model could have happen, and most have the
- * choice 0. So whoever keeps an event for every state keeps its number, in the bits that the
- * numbers given out so far need.
+ * An event takes eight bytes, but few of a model's possible events occur, and most have choice
+ * 0. A backedge therefore stores the event's number, which needs only a few bits.
  */
 #ifndef CAIRN_STORE_BACK_EVENTS_H
 #define CAIRN_STORE_BACK_EVENTS_H
@@ -16,15 +15,15 @@ struct events {
   struct budget *budget;
   struct ts_event *event; /* by number */
   uint64_t n, room;
-  uint32_t *slot; /* open table of numbers + 1, 0: free; at most half of it is in use */
+  uint32_t *slot; /* hash table of number + 1, 0: free; at most half full */
   uint64_t slots;
 };
 
-/* Takes no memory. */
+/* Allocates nothing. */
 void events_init(struct events *, struct budget *);
 void events_free(struct events *);
 
-/* The number of an event, a new one if it has none. False if memory ran out. */
+/* Finds the number of an event, or assigns a new one. False if memory ran out. */
 bool events_number(struct events *, struct ts_event, uint32_t *number);
 
 /* Bytes taken from the budget. */

@@ -1,14 +1,13 @@
-/* rebuild.c - walking parts of the spanning tree.
+/* rebuild.c - gathers and walks parts of the spanning tree. See rebuild.h.
  *
- * Ways are gathered from their ends backwards until a known state, or a node that is there
- * already. When the tree is walked, a node's child below which most is wanted comes last and
- * takes the place of its parent's row; the others are fired into rows of their own, and below
- * each of them at most half as much is wanted. So there are never more rows than the number of
- * wants has bits, however long the ways are.
+ * A path is gathered backwards from its end, until it meets a known state or an existing node.
+ * The walk visits a node's heavy child last and reuses the parent's row for it. Each light
+ * child needs a further row, but has at most half as many requested nodes below it. So the
+ * number of rows is logarithmic in the number of requests, however long the paths are.
  *
- * Nothing here fails: where there is no memory for more nodes, less is done together, and a
- * single way that is longer than all room is gone in pieces, each found by walking back from
- * the end anew.
+ * Reconstruction never fails. Without memory for more nodes, fewer states are reconstructed
+ * together. A single path that exceeds the capacity is fired in pieces, each found by walking
+ * back from the end again.
  */
 #include "store/back/rebuild.h"
 
@@ -21,7 +20,7 @@
 #include <stdlib.h>
 
 enum {
-  FEWEST = 64, /* nodes */
+  FEWEST = 64, /* the initial capacity, of nodes and of requests */
   MOST_NODES = 1 << 16,
   MOST_WANTS = 1 << 14
 };
@@ -36,7 +35,7 @@ static uint64_t bytes_of_wants(uint64_t room) {
   return room * (sizeof(struct rebuild_want) + sizeof(uint32_t));
 }
 
-/* Takes memory, and counts it. */
+/* Allocates memory and adds it to the store's statistics. */
 static uint8_t *take(struct rebuild *r, uint64_t bytes) {
   uint8_t *at = array_resize(r->back->budget, BUDGET_STORE, NULL, 0, bytes);
   r->back->work_bytes += at == NULL ? 0 : array_size(bytes);
@@ -48,7 +47,7 @@ static void give_back(struct rebuild *r, void *at, uint64_t bytes) {
   r->back->work_bytes -= at == NULL ? 0 : array_size(bytes);
 }
 
-/* Other room for nodes, of which there are none. */
+/* Replaces the node arrays, which must be empty, with ones of this capacity. */
 static bool make_nodes(struct rebuild *r, uint64_t room) {
   uint8_t *at = take(r, bytes_of_nodes(room));
   if (at == NULL)
@@ -121,10 +120,11 @@ static const uint8_t *find_known(const struct rebuild *r, uint64_t state) {
   return packed != NULL ? packed : rebuild_cached(r, state);
 }
 
-/* Fires an event, which has led to a state. That it cannot be fired would mean that the model's
- * code or the store is wrong: no answer is better than a wrong one. Where its outcome is not
- * found since the state table has lost entries, for want of memory, its length is 0, as is that
- * of what follows: no row is that, and nothing can be stored any more. */
+/* Fires the backedge event `number` that leads to state `reached`, and returns the length of
+ * the result. If it cannot be fired, the model's code or the store is wrong, and aborting is
+ * better than a wrong answer. The exception is an outcome that is not found because the state
+ * table lost entries for lack of memory. Its length is 0, as is that of all states after it;
+ * such a state matches no row, and nothing more can be stored anyway. */
 static uint32_t fire(struct rebuild *r, uint64_t reached, uint32_t number, const uint8_t *from,
                      uint32_t length, uint8_t *to) {
   struct back *b = r->back;
@@ -144,7 +144,7 @@ static uint32_t fire(struct rebuild *r, uint64_t reached, uint32_t number, const
   return edge.length;
 }
 
-/* The state N backedges in front of this one. */
+/* The state that is `steps` backedges before this one. */
 static uint64_t ancestor(const struct back *b, uint64_t state, uint64_t steps) {
   for (; steps > 0; steps--)
     state = backedges_get(&b->edges, state).parent;
@@ -219,14 +219,14 @@ static uint32_t *slot_of(const struct rebuild *r, uint64_t state) {
   }
 }
 
-/* Nodes from this one on are gone. */
+/* Removes the nodes from index `from` on. */
 static void drop_nodes(struct rebuild *r, uint64_t from) {
   for (uint64_t i = r->n; i-- > from;)
-    *slot_of(r, r->node[i].state) = 0; /* last in, first out: no chain is cut */
+    *slot_of(r, r->node[i].state) = 0; /* in reverse order, which breaks no probe sequence */
   r->n = from;
 }
 
-/* Adds the nodes of a way; false: there is no room, and none was added. */
+/* Adds the nodes on the path to a state. False, and none is added, if they do not fit. */
 static bool add_way(struct rebuild *r, uint64_t state) {
   const struct back *b = r->back;
   uint64_t start = r->n;
@@ -273,7 +273,7 @@ bool rebuild_add(struct rebuild *r, uint64_t state, uint32_t row) {
 
 /* ---- walking ---- */
 
-/* A node whose children are all linked becomes its parent's child. */
+/* Links a node to its parent. All its children must be linked already. */
 static void link_node(struct rebuild *r, uint32_t i) {
   struct rebuild_node *node = &r->node[i];
   node->wanted += node->want != REBUILD_NONE;
@@ -292,8 +292,8 @@ static void link_node(struct rebuild *r, uint32_t i) {
   }
 }
 
-/* A way ends at a node of an earlier one: from the last way to the first, and along each, a
- * node comes after all that is below it. */
+/* A path ends at a known state or at a node of an earlier path. Taking the paths from last to
+ * first, each in the order of its nodes, therefore links children before their parents. */
 static void link_all(struct rebuild *r) {
   uint64_t end = r->n;
   for (uint64_t way = r->n_ways; way-- > 0;) {
@@ -310,7 +310,7 @@ struct walk {
   void *context;
 };
 
-/* The state of this node is in row[depth]. */
+/* Reports the state of node i, which is in row[depth], if it was requested. */
 static void reach(const struct walk *w, uint32_t i, uint32_t depth) {
   const struct rebuild *r = w->r;
   const struct rebuild_node *node = &r->node[i];
@@ -318,8 +318,8 @@ static void reach(const struct walk *w, uint32_t i, uint32_t depth) {
     w->found(w->context, node->state, node->want, r->row[depth], r->length[depth]);
 }
 
-/* Fires a child of the state in row[depth] into row[to], by the event that was gathered: it may
- * have got another way since then, which does not begin here. */
+/* Fires a child of the state in row[depth] into row[to]. It uses the event recorded in the
+ * node, because the child's backedge may have been replaced since it was gathered. */
 static void descend(const struct walk *w, uint32_t child, uint32_t depth, uint32_t to) {
   struct rebuild *r = w->r;
   const struct rebuild_node *node = &r->node[child];
@@ -327,7 +327,7 @@ static void descend(const struct walk *w, uint32_t child, uint32_t depth, uint32
       fire(r, node->state, node->event, r->row[depth], r->length[depth], r->row[to]);
 }
 
-/* The child in row[depth + 1] takes the place of its parent. */
+/* Makes the child in row[depth + 1] take over its parent's row. */
 static void replace(struct rebuild *r, uint32_t depth) {
   uint8_t *row = r->row[depth];
   r->row[depth] = r->row[depth + 1];
@@ -335,7 +335,7 @@ static void replace(struct rebuild *r, uint32_t depth) {
   r->length[depth] = r->length[depth + 1];
 }
 
-/* All below the node whose state is in row[0]. */
+/* Walks the tree below node `top`, whose state is in row[0]. */
 static void walk_down(const struct walk *w, uint32_t top) {
   struct rebuild *r = w->r;
   uint32_t up[REBUILD_ROWS], depth = 0, here = top;
@@ -365,9 +365,9 @@ static void walk_down(const struct walk *w, uint32_t top) {
   }
 }
 
-/* More room, as long as it is little for each state that there is, and if there is memory. */
+/* Doubles the arrays, if memory allows and they stay within a byte per stored state. */
 static void grow(struct rebuild *r) {
-  enum { FEW = 1 << 17, SHARE = 4 }; /* of few states, other things take a byte each already */
+  enum { FEW = 1 << 17, SHARE = 4 }; /* with few states, fixed costs are already high */
   uint64_t states = r->back->edges.n, nodes = 2 * r->room, wants = 2 * r->want_room;
   uint64_t most = states < FEW ? states / SHARE : states;
   r->is_short = false;

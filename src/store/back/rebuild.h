@@ -1,8 +1,9 @@
-/* rebuild.h - states found again by firing the events of their way forth.
+/* rebuild.h - reconstructs states by firing the events on their paths from known states.
  *
- * One by one, or many together: then those on the same way are fired once (variant of the
- * ComBack method that Westergaard et al. leave open). What is wanted is gathered as a tree, a
- * part of the spanning tree of the search, which is walked depth-first.
+ * States can be reconstructed singly or together. In the second case the requested paths are
+ * gathered into a tree, a part of the search's spanning tree, which is walked depth-first so
+ * that shared prefixes are fired only once. Westergaard et al. leave this variant of ComBack
+ * open.
  */
 #ifndef CAIRN_STORE_BACK_REBUILD_H
 #define CAIRN_STORE_BACK_REBUILD_H
@@ -13,26 +14,26 @@
 
 struct rebuild_node {
   uint64_t state;
-  uint32_t parent;       /* node, REBUILD_NONE: the state is known */
-  uint32_t heavy, light; /* the child below which most is wanted; the list of the others */
+  uint32_t parent;       /* a node; REBUILD_NONE: the state is known */
+  uint32_t heavy, light; /* the child with the most requested nodes; a list of the others */
   uint32_t next;         /* in that list */
-  uint32_t wanted;       /* nodes that are wanted here and below */
-  uint32_t want;         /* list of the wants of this one */
-  uint32_t event;        /* by which it was reached from its parent */
+  uint32_t wanted;       /* requested nodes in this subtree */
+  uint32_t want;         /* the list of requests for this state */
+  uint32_t event;        /* the event that leads here from the parent */
 };
 
+/* A request to compare a state with a row of the caller's batch. */
 struct rebuild_want {
   uint32_t row, next;
 };
 
-enum { REBUILD_ROWS = 34 }; /* on the way down at a time, and one to fire into */
+enum { REBUILD_ROWS = 34 }; /* those in use during a walk, and one to fire into */
 
-/* The states that were asked for last: the cache of the paper's section 6.5, a table by number
- * without regard to collisions. */
+/* A cache of recently used states (section 6.5 of the paper), direct-mapped by id. */
 struct rebuild_cache {
   uint64_t places;
-  uint32_t room;   /* bytes of a place */
-  uint64_t *state; /* number + 1; 0: free */
+  uint32_t room;   /* bytes per slot */
+  uint64_t *state; /* id + 1; 0: free */
   uint8_t *packed;
 };
 
@@ -40,53 +41,55 @@ struct rebuild {
   struct back *back;
   struct rebuild_node *node;
   uint64_t n, room; /* nodes */
-  uint32_t *slot;   /* open table of nodes + 1, twice as many as there is room for nodes */
+  uint32_t *slot;   /* hash table from state to node + 1, of 2 * capacity slots */
   struct rebuild_want *want;
   uint64_t n_wants, want_room;
-  uint32_t *first; /* of each way that was added, the first node; as many as wants */
+  uint32_t *first; /* [request_capacity]: the first node of each path that was added */
   uint64_t n_ways;
-  uint64_t *path; /* states, as many as nodes: of a single way */
+  uint64_t *path; /* [capacity]: the states on the path of rebuild_state() */
   uint8_t *rows;  /* REBUILD_ROWS of them */
   uint8_t *row[REBUILD_ROWS];
   uint32_t length[REBUILD_ROWS];
   struct rebuild_cache cache;
-  bool is_short; /* there was no room: more is to be taken */
+  bool is_short; /* a request did not fit, so the arrays should grow */
 };
 
-/* With a cache of that many states. False if the budget is exhausted; it can be closed then,
- * too. */
+/* `cached` is the size of the cache, in states. False if the budget is exhausted; it can still
+ * be closed. */
 bool rebuild_open(struct rebuild *, struct back *, uint64_t cached);
 void rebuild_close(struct rebuild *);
 
-/* A state into a row of the shape's stride; its length. */
+/* Reconstructs a state into a row of the shape's stride, and returns its length. */
 uint32_t rebuild_state(struct rebuild *, uint64_t state, uint8_t *row);
 
-/* Whether a row is this state, which is not known: variant 3 of the paper. The events of the
- * state's way are undone from the row on, until one cannot have happened, or cannot be undone,
- * which leaves it open. Only where rebuild_undoes(). */
+/* rebuild_compare() tests whether a row equals a state that is not known, by undoing the events
+ * of the state's path, starting from the row (variant 3 of the paper). The answer is
+ * REBUILD_OTHER as soon as an event cannot have led there, and REBUILD_UNDECIDED if one cannot
+ * be undone. It requires rebuild_can_undo(). */
 enum rebuild_answer { REBUILD_OTHER, REBUILD_SAME, REBUILD_OPEN };
 enum rebuild_answer rebuild_is(struct rebuild *, uint64_t state, const uint8_t *row,
                                uint32_t length);
 bool rebuild_undoes(const struct rebuild *);
 
-/* State `state`, which is not known, is wanted for this row. False: there is no room, what is
- * wanted has to be rebuilt first; if nothing is, its way is too long. */
+/* Requests a state that is not known, for this row. False if the arrays are full and
+ * rebuild_all() must be called first. If it fails with no requests pending, the path is too
+ * long. */
 bool rebuild_add(struct rebuild *, uint64_t state, uint32_t row);
-/* Rebuilds all that is wanted, then nothing is. `found` is called with each state, which is
- * wanted for all rows from r->want[want].row on, in the list of `next`. */
+/* Reconstructs all requested states and clears the requests. `found` is called with each state
+ * and the head of its list in r->request. */
 void rebuild_all(struct rebuild *,
                  void (*found)(void *context, uint64_t state, uint32_t want, const uint8_t *row,
                                uint32_t length),
                  void *context);
 
-/* A state in the cache, packed; or NULL. */
+/* The packed form of a cached state, or NULL. */
 static inline const uint8_t *rebuild_cached(const struct rebuild *r, uint64_t state) {
   const struct rebuild_cache *c = &r->cache;
   if (c->places == 0 || c->state[state % c->places] != state + 1)
     return NULL;
   return c->packed + state % c->places * c->room;
 }
-/* Puts a state there. */
+/* Puts a packed state into the cache. */
 void rebuild_keep(struct rebuild *, uint64_t state, const uint8_t *packed, uint32_t bytes);
 
 #endif
