@@ -1,24 +1,24 @@
-/* automaton.c - the minimal automaton that accepts the stored states and no others.
+/* automaton.c - a store that is the minimal automaton accepting exactly the visited states.
  *
- * After Holzmann and Puri, "A minimized automaton representation of reachable states" (STTT
- * 1999), Spin's option MA, over the numbers of a state's components as with
- * COLLAPSE. All words are of one length, a letter per component, of any size; a node's
- * outgoing edges are ranges (automaton_nodes.h). Letters from 128 on are cut into digits,
- * as UTF-8 cuts characters, but of six bits: no node is wide, and where only one of many
- * letters is new the nodes of the others are shared.
+ * This follows Holzmann and Puri, "A minimized automaton representation of reachable states"
+ * (STTT 1999), Spin's option MA. The letters are the numbers of a state's components, as with
+ * COLLAPSE, so all words have the same length. Edges are ranges of symbols (automaton_nodes.h).
+ * Letters from 128 on are split into digits like UTF-8 characters, with six bits per digit.
+ * That keeps nodes narrow, and when only one of many letters is new, the nodes of the others
+ * stay shared.
  *
- * A new word is added in one pass, as in Daciuk, Mihov, Watson, Watson, "Incremental
- * construction of minimal acyclic finite-state automata" (2000, section 4): down along what
- * is there already; new nodes for the rest of the word, last first, each looked for
- * among those that exist; then upwards again, every node on the path replaced by one that is
- * equal, else copied, else, where nothing but this path leads to it, changed in place. As the
- * number of a node changed in place stays, nothing above it changes, and the pass ends there.
+ * A word is added in one pass, as in Daciuk, Mihov, Watson, Watson, "Incremental construction
+ * of minimal acyclic finite-state automata" (2000, section 4). The longest existing prefix is
+ * followed. Nodes for the rest of the word are then found or created, last first. Finally each
+ * node of the prefix, from the bottom up, is replaced by an equal node if there is one, changed
+ * in place if only this path leads to it, and otherwise copied. A node changed in place keeps
+ * its id, so the pass ends there.
  *
- * Rows of a batch have most components in common with the row before. The walk begins at the
- * first that differs, and ends where, after the last that differs, it meets the path
- * of that row. Which component's letters come first matters for size: those with most
- * values in a sample do, for after them sets of words that were seen with different
- * values become equal. There are no ids and no handles: the search keeps open states itself.
+ * Consecutive rows share most components. The walk therefore starts at the first letter that
+ * differs from the previous row, and ends when it rejoins that row's path after the last such
+ * letter. The order of components affects the size. Those with the most values in a sample come
+ * first, because the suffix sets that follow different values then tend to become equal. The
+ * store has no ids or handles, so the search keeps the open states itself.
  */
 #include "store/automaton_nodes.h"
 #include "store/parts/parts.h"
@@ -26,9 +26,9 @@
 
 #include <string.h>
 
-#define PLAIN      128u /* letters of one digit; of a multiple of 8 */
+#define PLAIN      128u /* letters below this take one digit; a multiple of 8 */
 #define DIGIT_BITS 6u   /* of each digit but the first */
-#define DIGITS     6u   /* most of a letter */
+#define DIGITS     6u   /* the most digits of a letter */
 
 struct store {
   struct budget *budget;
@@ -38,23 +38,24 @@ struct store {
   uint32_t root;
   uint32_t length;  /* letters of a word */
   uint32_t *order;  /* [length]: the component of each letter */
-  uint32_t *column; /* [length]: and where the numbers of the rows in work begin */
+  uint32_t *column; /* [length]: each letter's offset in parts_work.id */
   void *block;
   size_t size;         /* of the block */
-  uint64_t work_bytes; /* of all workers, without what the parts count */
+  uint64_t work_bytes; /* of all workers, except what the parts count */
 };
 
-/* A worker's own: the word of the row in work, and the nodes that it leads through. */
+/* Per-worker data: the word of the current row, and its path through the automaton. */
 struct own {
   struct store_work base;
   struct parts_work parts;
-  uint32_t valid; /* that many letters of `word` lead on, all: it is stored */
-  uint32_t known; /* and that many digits' nodes of the next one are there */
-  uint32_t alone; /* up to this place of the path no other word needs the nodes */
-  bool same_row;  /* `word` is that of the row before those in work */
+  uint32_t valid; /* letters of `word` that the automaton follows; all: it is stored */
+  uint32_t known; /* nodes that exist for the digits of the next letter */
+  uint32_t alone; /* nodes before this index of `path` are used by no other word */
+  bool same_row;  /* `word` belongs to the row just before the current batch */
   uint32_t *word; /* [length] */
-  uint32_t *path; /* [length * DIGITS + 1]: the nodes of each letter's digits; then the end */
-  uint32_t first[PARTS_BATCH], last[PARTS_BATCH]; /* letters that differ from the row before */
+  uint32_t *path; /* [length * DIGITS + 1]: the node before each digit, then the end */
+  /* Per row: the first and last letter that differ from the previous row. */
+  uint32_t first[PARTS_BATCH], last[PARTS_BATCH];
   uint32_t block[];
 };
 
@@ -76,7 +77,8 @@ static void automaton_close(struct store *s) {
   budget_free(s->budget, BUDGET_STORE, s, sizeof *s);
 }
 
-/* Numbers the parts of the sample; a component's last number shows how much it varies. */
+/* Numbers the parts of the sample, so that the size of each component's table shows how much it
+ * varies. */
 static bool number_sample(struct store *s, const struct ts_batch *sample) {
   struct parts_work parts;
   bool fine = parts_begin(&parts, &s->parts);
@@ -88,14 +90,14 @@ static bool number_sample(struct store *s, const struct ts_batch *sample) {
     fine = parts_number(&parts, n, true) == n;
   }
   parts_end(&parts);
-  return true; /* with a part of it the order is as good as can be */
+  return true; /* if memory ran out, part of the sample will do */
 }
 
 static uint64_t values_of(const struct store *s, uint32_t top) {
   return s->parts.place[s->parts.top[top]].nodes.n;
 }
 
-/* Components with many values first; equal ones in their order. */
+/* Sorts the components by their number of values, descending and stably. */
 static void choose_order(struct store *s) {
   for (uint32_t i = 0; i < s->length; i++) {
     uint32_t at = i;
@@ -165,8 +167,8 @@ static void automaton_end(struct store_work *work) {
   budget_free(s->budget, BUDGET_STORE, work, own_bytes(s));
 }
 
-/* Cuts a letter into digits, the first one into `digit`[0]; how many. No code begins another,
- * and codes are in the order of letters. */
+/* Splits a letter into digits, most significant first, and returns their number. The code is
+ * prefix-free and preserves the order of letters. */
 static inline uint32_t cut_letter(uint32_t letter, uint32_t *digit) {
   if (letter < PLAIN) {
     digit[0] = letter;
@@ -184,7 +186,7 @@ static inline uint32_t cut_letter(uint32_t letter, uint32_t *digit) {
   return more + 1;
 }
 
-/* The letter of row i of those in work. */
+/* Letter d of row i of the current batch. */
 static inline uint32_t letter_at(const struct own *w, uint32_t d, uint32_t i) {
   return w->parts.id[w->base.store->column[d] + i];
 }
@@ -193,8 +195,8 @@ static inline uint32_t *nodes_of(const struct own *w, uint32_t letter) {
   return w->path + (size_t)letter * DIGITS;
 }
 
-/* Where a letter of several digits leads. The nodes between these are put after the first.
- * AUTOMATON_DEAD: nowhere, and w->known of the nodes are there. */
+/* Follows a letter of several digits from node[0], and records the intermediate nodes after it.
+ * Returns the target, or AUTOMATON_DEAD; then w->known of the nodes exist. */
 static uint32_t follow_digits(struct own *w, uint32_t *node, uint32_t letter) {
   struct store *s = w->base.store;
   uint32_t digit[DIGITS], n = cut_letter(letter, digit), to = node[0];
@@ -209,7 +211,7 @@ static uint32_t follow_digits(struct own *w, uint32_t *node, uint32_t letter) {
   return to;
 }
 
-/* Which letters of the n rows in work differ from those of the row before. */
+/* Fills w->first and w->last for the n rows of the current batch. */
 static void find_differing(struct own *w, uint32_t n) {
   struct store *s = w->base.store;
   for (uint32_t i = 0; i < n; i++) {
@@ -233,7 +235,7 @@ static void find_differing(struct own *w, uint32_t n) {
   w->same_row = true;
 }
 
-/* The rest of a word of which only `valid` letters lead on. */
+/* Reads the rest of a word that is rejected after `valid` letters. Always returns false. */
 static bool read_word(struct own *w, uint32_t valid, uint32_t i) {
   struct store *s = w->base.store;
   w->valid = valid;
@@ -242,8 +244,9 @@ static bool read_word(struct own *w, uint32_t valid, uint32_t i) {
   return false;
 }
 
-/* Takes the word of row i of those in work, and follows it as far as it leads. Where
- * it meets the path of the word before, and no later letter differs, it ends as that did. */
+/* Loads the word of row i and follows it as far as possible. True if it is accepted. If the
+ * previous word is stored, the walk ends as soon as it rejoins that path and no later letter
+ * differs. */
 static bool walk(struct own *w, uint32_t i) {
   struct store *s = w->base.store;
   uint32_t d = w->first[i] < w->valid ? w->first[i] : w->valid, last = w->last[i];
@@ -271,7 +274,7 @@ static bool walk(struct own *w, uint32_t i) {
   return true;
 }
 
-/* Room for all that adding the word may make. */
+/* Reserves all memory that adding the word may need. False if memory ran out. */
 static bool reserve(struct own *w) {
   struct store *s = w->base.store;
   uint64_t most = (uint64_t)s->length * DIGITS, nodes = 0, edges = 0;
@@ -288,8 +291,8 @@ static bool reserve(struct own *w) {
   return automaton_nodes_reserve(&s->nodes, nodes, edges);
 }
 
-/* Which nodes of the path no other word needs: all up to the first that has two references
- * or is reached by a range of letters. */
+/* Sets w->unshared. A node is shared if it or an earlier node of the path has several
+ * references or is reached by a range of symbols. */
 static void find_own(struct own *w) {
   struct store *s = w->base.store;
   w->alone = 0;
@@ -308,8 +311,9 @@ static void find_own(struct own *w) {
   }
 }
 
-/* Makes the nodes of one letter, of which `known` are there, so that it leads to *child;
- * afterwards *child is the first of them. True: nothing in front of it changes. */
+/* Updates the nodes of letter d, of which `known` exist, so that the letter leads to *child,
+ * and sets *child to the first of them. True if a node kept its id, so that nothing before it
+ * changes. */
 static bool add_letter(struct own *w, uint32_t d, uint32_t known, uint32_t *child) {
   struct store *s = w->base.store;
   uint32_t digit[DIGITS], *node = nodes_of(w, d);
@@ -327,8 +331,8 @@ static bool add_letter(struct own *w, uint32_t d, uint32_t known, uint32_t *chil
   return false;
 }
 
-/* Adds the word that walk() has not found; false, and nothing is changed, if memory ran out.
- * Then the path is that of the word. */
+/* Adds the word that walk() rejected, and leaves its path in w->path. False, and nothing
+ * changes, if memory ran out. */
 static bool add_word(struct own *w) {
   struct store *s = w->base.store;
   uint32_t child = AUTOMATON_WORD;
@@ -348,6 +352,7 @@ static bool add_word(struct own *w) {
   return true;
 }
 
+/* Computes the letters of up to PARTS_BATCH rows. Returns how many rows were done. */
 static uint32_t number_rows(struct own *w, const struct ts_batch *batch, uint32_t from,
                             uint32_t to, bool add) {
   uint32_t n = to - from < PARTS_BATCH ? to - from : PARTS_BATCH;
@@ -391,7 +396,7 @@ static void automaton_find(struct store_work *work, struct rows *rows, uint32_t 
   }
 }
 
-/* Nothing is found by its hash here. */
+/* This store does not use the hashes. */
 static void automaton_prefetch(const struct store_work *work, const uint64_t *hash,
                                uint32_t n) {
   (void)work;
@@ -408,7 +413,7 @@ static void automaton_usage(const struct store *s, struct store_usage *usage) {
   usage->bytes = automaton_nodes_used(&s->nodes) + parts_used(&s->parts) + rest;
 }
 
-/* The path is that of the last word, as far as that leads. */
+/* Checks that w->path is the path of the valid prefix of the last word. */
 static const char *check_path(const struct own *w) {
   const struct store *s = w->base.store;
   uint32_t to = s->root;
@@ -436,7 +441,8 @@ static const char *automaton_check(struct store_work *work) {
   return broken ? broken : check_path(own_of(work));
 }
 
-/* The order of letters follows from a sample, as it was seen when the store was opened. */
+/* Saves the order of the components, or checks it when loading. It depends on the sample with
+ * which the store was opened. */
 static void same_order(const struct store *s, struct sink *sink) {
   for (uint32_t d = 0; d < s->length; d++)
     sink_same(sink, s->order[d], "has the components of states in another order");

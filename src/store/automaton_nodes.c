@@ -1,9 +1,8 @@
-/* automaton_nodes.c - hash-consed nodes in one array, freed when nothing leads there.
+/* automaton_nodes.c - hash-consed nodes in one array, freed by reference counting.
  *
- * A node's hash is the sum of its edges' hashes, so that of a node which differs from another
- * in a few edges takes a few steps; with it the node is looked for before anything is
- * copied. Free nodes wait in lists by size: exact up to 32 edges, then four sizes to each
- * doubling.
+ * A node's hash is the sum of its edges' hashes, so the hash of a slightly changed node takes
+ * only a few steps, and the changed node can be looked up before anything is copied. Free nodes
+ * are kept in lists by size class: one class per size up to 32 edges, then four per doubling.
  */
 #include "store/automaton_nodes.h"
 
@@ -19,7 +18,7 @@ static inline struct automaton_node *node_at(const struct automaton_nodes *t, ui
   return automaton_node(t, id);
 }
 
-/* The list of nodes with room for n edges, and how many edges that is. */
+/* The size class of a node with n edges. Sets *capacity to the edges that the class holds. */
 static uint32_t size_class(uint32_t n, uint32_t *room) {
   if (n <= EXACT) {
     *room = n;
@@ -51,7 +50,7 @@ static inline uint32_t *slot_of(const struct automaton_nodes *t, uint32_t hash) 
 bool automaton_nodes_open(struct automaton_nodes *t, struct budget *budget,
                           uint64_t hash_mask) {
   *t = (struct automaton_nodes){.budget = budget, .hash_mask = hash_mask};
-  t->end = 2; /* the numbers AUTOMATON_DEAD and AUTOMATON_WORD */
+  t->end = 2; /* skip the ids AUTOMATON_DEAD and AUTOMATON_WORD */
   t->slots = 64;
   t->slot = array_resize(budget, BUDGET_STORE, NULL, 0, t->slots * sizeof *t->slot);
   t->unit =
@@ -103,8 +102,7 @@ bool automaton_nodes_load(struct automaton_nodes *t, struct sink *sink) {
   return fine && sink_is_fine(sink);
 }
 
-/* Twice as many slots, in place: a list goes to the slot of its own number or that after the
- * old end. */
+/* Doubles the hash table in place. The chain of slot i splits between slots i and i + old. */
 static bool grow_slots(struct automaton_nodes *t) {
   uint64_t bytes = t->slots * sizeof *t->slot, old = t->slots;
   uint32_t *slot = array_resize(t->budget, BUDGET_STORE, t->slot, bytes, 2 * bytes);
@@ -131,7 +129,7 @@ bool automaton_nodes_reserve(struct automaton_nodes *t, uint64_t nodes, uint64_t
     if (!grow_slots(t))
       return false;
   }
-  /* The rooms of long nodes are up to a quarter longer than need be. */
+  /* Size classes round large nodes up by at most a quarter. */
   uint64_t needed = t->end + nodes * (HEAD_UNITS + 1) + edges + edges / 4;
   if (needed <= t->capacity)
     return true;
@@ -147,7 +145,7 @@ bool automaton_nodes_reserve(struct automaton_nodes *t, uint64_t nodes, uint64_t
   return true;
 }
 
-/* Appends an edge to those that come, unless it leads where the last one does. */
+/* Appends an edge to the change, unless it has the same child as the previous one. */
 static void add(struct automaton_change *c, uint32_t low, uint32_t child) {
   uint32_t last = c->come > 0 ? c->edge[c->come - 1].child : AUTOMATON_DEAD;
   if ((c->come > 0 || c->from == 0) && last == child)
@@ -193,7 +191,8 @@ static inline uint32_t edges_after(const struct automaton_change *c) {
   return (c->old ? c->old->n : 0) - c->gone + c->come;
 }
 
-/* The mask, without which tests would never get past the hash, costs one instruction. */
+/* Whether the node equals the result of the change. The hash mask costs one instruction;
+ * without it, tests would never reach the comparison of edges. */
 static bool is_it(const struct automaton_nodes *t, const struct automaton_node *node,
                   const struct automaton_change *c) {
   const struct automaton_edge *edge = node->edge;
@@ -240,6 +239,7 @@ static void unlink_node(struct automaton_nodes *t, uint32_t id) {
   t->nodes--;
 }
 
+/* Allocates a node for n edges, from a free list or from the reserved end of the array. */
 static uint32_t take_room(struct automaton_nodes *t, uint32_t n) {
   uint32_t room, list = size_class(n, &room), id = t->free[list];
   if (id != 0) {
@@ -252,7 +252,7 @@ static uint32_t take_room(struct automaton_nodes *t, uint32_t n) {
   return id;
 }
 
-/* The depth of this recursion is that of the automaton. */
+/* The recursion is as deep as the automaton. */
 void automaton_drop(struct automaton_nodes *t, uint32_t id) {
   if (id <= AUTOMATON_WORD)
     return;
@@ -269,7 +269,7 @@ void automaton_drop(struct automaton_nodes *t, uint32_t id) {
   t->free[list] = id;
 }
 
-/* A new node with the changed edges. */
+/* Creates a node with the changed edges. */
 static uint32_t copy(struct automaton_nodes *t, const struct automaton_change *c) {
   uint32_t n = edges_after(c), rest = c->from + c->come, id = take_room(t, n);
   struct automaton_node *node = node_at(t, id);
@@ -288,7 +288,7 @@ static uint32_t copy(struct automaton_nodes *t, const struct automaton_change *c
   return id;
 }
 
-/* Changes a node where it is. */
+/* Applies a change to an unshared node whose size class stays the same. */
 static void change_in_place(struct automaton_nodes *t, uint32_t id,
                             const struct automaton_change *c) {
   struct automaton_node *node = node_at(t, id);
@@ -332,7 +332,8 @@ uint64_t automaton_nodes_used(const struct automaton_nodes *t) {
   return (t->end - t->free_units) * sizeof *t->unit + t->slots * sizeof *t->slot;
 }
 
-/* A node's edges are in order, merged and hashed; whatever follows it differs from it. */
+/* Checks that a node's edges are sorted, merged and correctly hashed, and that no later node of
+ * its chain equals it. */
 static const char *check_node(const struct automaton_nodes *t, uint32_t id) {
   const struct automaton_node *node = node_at(t, id);
   uint32_t hash = 0, last = AUTOMATON_DEAD;
@@ -359,7 +360,8 @@ static const char *check_node(const struct automaton_nodes *t, uint32_t id) {
   return NULL;
 }
 
-/* All nodes in their slots. A slot's list is no longer than there are nodes. */
+/* Checks that every node is in the right chain, and adds their sizes to *units. Counting the
+ * nodes detects a cyclic chain. */
 static const char *check_slots(const struct automaton_nodes *t, uint64_t *units) {
   uint64_t found = 0;
   for (uint64_t i = 0; i < t->slots; i++) {
@@ -374,7 +376,7 @@ static const char *check_slots(const struct automaton_nodes *t, uint64_t *units)
   return found == t->nodes ? NULL : "automaton: the number of nodes is wrong";
 }
 
-/* The free nodes, and with those in use they are all of the array. */
+/* Checks the free lists, and that free and used nodes together fill the array. */
 static const char *check_free(const struct automaton_nodes *t, uint64_t used) {
   uint64_t units = 0;
   for (uint32_t list = 0; list < AUTOMATON_SIZES; list++) {
@@ -390,7 +392,8 @@ static const char *check_free(const struct automaton_nodes *t, uint64_t used) {
              : "automaton: nodes in use and free ones are not all there are";
 }
 
-/* Words from a node on, kept by its number once known. */
+/* The number of words accepted from a node, memoised in `known`. Also recounts references into
+ * `refs`. */
 static uint64_t count(const struct automaton_nodes *t, uint32_t id, uint64_t *known,
                       uint32_t *refs) {
   if (id <= AUTOMATON_WORD)
@@ -405,7 +408,7 @@ static uint64_t count(const struct automaton_nodes *t, uint32_t id, uint64_t *kn
   return known[id];
 }
 
-/* Every node by itself; of no edge is its number trusted before. */
+/* Checks each node by itself. This must come before any edge is followed. */
 static const char *check_nodes(const struct automaton_nodes *t) {
   const char *broken = NULL;
   for (uint64_t i = 0; !broken && i < t->slots; i++) {

@@ -1,13 +1,13 @@
-/* bitline.c - k bits per state in one line of a table of bits.
+/* bitline.c - bitstate hashing with all k bits of a state in one cache line.
  *
- * As bitstate.c, but the first piece of the hash chooses a line of 64 bytes, further pieces
- * of nine bits the bits in it (Putze, Sanders and Singler, "Cache-, hash- and
- * space-efficient Bloom filters", 2007): one miss per state instead of k. Lines do not
- * fill evenly, which costs coverage: docs/benchmarks/stores.md has both measured.
+ * As in bitstate.c, but the hash selects a line of 64 bytes, and 9-bit fields of derived hashes
+ * select the bits in it (Putze, Sanders and Singler, "Cache-, hash- and space-efficient Bloom
+ * filters", 2007). That costs one cache miss per state instead of k. Lines fill unevenly, which
+ * lowers coverage; docs/benchmarks/stores.md measures both effects.
  *
- * The estimate (bits/table.h): the mean, over all lines, of the probability that k pieces find
- * bits set. Where states come from another store that gives memory back, the table grows as
- * they come.
+ * For the estimate (bits/table.h), a new state looks visited with the mean, over all lines, of
+ * the probability that k random bits of the line are set. During a migration the table is
+ * allocated gradually, as the old store frees its memory.
  */
 #include "store/bits/table.h"
 
@@ -15,11 +15,11 @@
 
 #include <string.h>
 
-enum { PIECE_BITS = 9, PIECES = 64 / PIECE_BITS /* of one word */ };
+enum { PIECE_BITS = 9, PIECES = 64 / PIECE_BITS /* per word */ };
 
 struct store {
   struct bits_table table;
-  double sum;                  /* over all lines: probability that k pieces find bits set */
+  double sum; /* over all lines, of the probability that k random bits are set */
   double power[BITS_LINE + 1]; /* (i / 512)^k */
 };
 
@@ -39,7 +39,7 @@ static inline double chance(const struct store *s) {
   return s->sum / (double)s->table.lines;
 }
 
-/* The k bits of a state as a line of their own. */
+/* Computes the k bits of a state as a mask over a line. */
 static inline void pattern(uint32_t k, uint64_t hash, uint64_t bits[BITS_LINE_WORDS]) {
   uint64_t pieces = 0;
   memset(bits, 0, BITS_LINE / 8);
@@ -50,8 +50,8 @@ static inline void pattern(uint32_t k, uint64_t hash, uint64_t bits[BITS_LINE_WO
   }
 }
 
-/* Lines are counted from the end of the hashes, for those of a table that states come
- * from descend: so this one grows at its end as that one shrinks. */
+/* High hashes get low line numbers. The compact store drains in descending hash order, so this
+ * table can grow at its end while that one shrinks. */
 static inline uint64_t number_of_line(const struct bits_table *t, uint64_t hash) {
   return t->lines - 1 - bits_scale(hash, t->lines);
 }
@@ -92,7 +92,7 @@ static void bitline_prefetch(const struct store_work *work, const uint64_t *hash
   prefetch(&work->store->table, hash, n);
 }
 
-/* Puts a state that is not set; false if there is no memory for its line. */
+/* Stores a new state. False if there is no memory for its line. */
 static inline bool put_new(struct store *s, uint64_t hash) {
   uint64_t line = number_of_line(&s->table, hash);
   if (__builtin_expect(line >= s->table.made, 0) && !bits_make(&s->table, line + 1))

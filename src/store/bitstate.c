@@ -1,17 +1,16 @@
-/* bitstate.c - k bits per state, anywhere in a table of bits that does not grow.
+/* bitstate.c - bitstate hashing: k bits per state, anywhere in a bit table of fixed size.
  *
- * Holzmann's bitstate hashing (supertrace; "An analysis of bitstate hashing", 1998),
- * which is Bloom's filter ("Space/time trade-offs in hash coding with allowable
- * errors", 1970): a state is old if all of its k bits are set already.
+ * This is Holzmann's supertrace ("An analysis of bitstate hashing", 1998), which is a Bloom
+ * filter ("Space/time trade-offs in hash coding with allowable errors", 1970): a state is old
+ * if all its k bits are already set.
  *
- * Position i comes from g = a + i * b, a being the hash and b odd, made from the hash by
- * mixing (double hashing; Kirsch and Mitzenmacher, "Less hashing, same performance",
- * 2006). The sum is taken modulo 2^64 and scaled to the table only then, so that the
- * progressions of two states meet no more often than 64-bit numbers do, whatever the
- * size of the table.
+ * Position i comes from g = a + i * b, where a is the hash and b an odd number derived from it
+ * (double hashing; Kirsch and Mitzenmacher, "Less hashing, same performance", 2006). The sum is
+ * taken modulo 2^64 and only then scaled to the table, so that the progressions of two states
+ * coincide no more often than 64-bit numbers do, whatever the size of the table.
  *
- * The estimate (bits/table.h): with a part f of the bits set, a new state is taken for old
- * with the probability f^k.
+ * For the estimate (bits/table.h): if a fraction f of the bits is set, a new state looks
+ * visited with probability f^k.
  */
 #include "store/bits/table.h"
 

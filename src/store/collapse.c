@@ -1,22 +1,21 @@
-/* collapse.c - components stored once, a state is the tuple of their numbers.
+/* collapse.c - collapse compression: each component value is stored once, and a state is the
+ * tuple of their numbers.
  *
- * After Holzmann, "State compression in SPIN: recursive indexing and compression
- * training runs" (SPIN 1997), there for Spin's option COLLAPSE. Every component of the
- * shape (globals, each process, each channel) has a table of what it was seen to be
- * (parts.h; one of more than 64 bits is a small tree of pieces); a state is the
- * numbers of its components (tuples.h), and found by a hash index (index.h). Ids are
- * dense, as those of `full`.
+ * This follows Holzmann, "State compression in SPIN: recursive indexing and compression
+ * training runs" (SPIN 1997), Spin's option COLLAPSE. Each component (the globals, a process, a
+ * channel) has a table of the values seen so far (parts/parts.h); one of more than 64 bits has
+ * a small tree of tables. The tuples (parts/tuples.h) are found by a hash index
+ * (index/index.h). Ids are dense, as in `full`.
  *
- * Tables are per component, not per type of process: what the type of a process
- * is belongs to what the component says, where it can change, and numbers are
- * shorter if others do not count.
+ * Tables are per component, not per process type. Where the type of a process can change it is
+ * part of the component's value, and numbers are shorter if they do not count the values of
+ * other processes.
  *
- * A row is seldom numbered. The index shows from its hash alone which state it most likely
- * is, and whether it is that one is seen from what this state's numbers stand for. Where
- * the state is known that the row is a successor of, only the components that the event
- * changed are looked at: the others must have the numbers that they have there. Only rows
- * that are no such state, nearly always new ones, are looked up component by component,
- * and again only what changed.
+ * Most rows need no lookup in those tables. The index gives the likely state from the hash
+ * alone, and the row is compared with the values that this state's numbers stand for. If the
+ * row's parent is known, only the components that the event changed are compared; the others
+ * must have the parent's numbers. Only rows that do not match, nearly always new states, are
+ * looked up by component, and again only the changed ones.
  */
 #include "store/index/glance.h"
 #include "store/parts/relative.h"
@@ -31,16 +30,16 @@ struct store {
   struct relative_tables tables;
   struct index index;
   uint64_t hash_mask; /* for tests; 0: all bits */
-  bool wide;          /* the processor can do what INDEX_WIDE needs */
+  bool wide;          /* the processor has the instructions for INDEX_WIDE and CUT_NATIVE */
   struct extra extra; /* opaque bits */
 
-  uint64_t work_bytes; /* of all workers, without what the parts count */
+  uint64_t work_bytes; /* of all workers, except what the parts count */
 };
 
-/* A worker's own. */
+/* Per-worker data. */
 struct own {
   struct store_work base;
-  struct relative row; /* the one in work */
+  struct relative row; /* the current row */
 };
 
 static inline struct own *own_of(struct store_work *work) {
@@ -114,7 +113,7 @@ static inline bool is_own(const void *context, uint64_t id) {
   return tuples_same(&w->tables->tuples, id, w->tuple, w->seen);
 }
 
-/* Stores the row in work; false, and nothing is changed, if memory ran out. */
+/* Stores the current row. False, and it is not stored, if memory ran out. */
 static bool insert(struct own *w, enum relative_result numbered, uint64_t hash, uint64_t *end) {
   struct store *s = w->base.store;
   uint64_t id = s->tables.tuples.n;
@@ -128,7 +127,8 @@ static bool insert(struct own *w, enum relative_result numbered, uint64_t hash, 
   return true;
 }
 
-/* Looks a row up by its parts' numbers, and stores it if it is not there. */
+/* Looks a row up by the numbers of its parts, and stores it if it is new. False if memory ran
+ * out. */
 INDEX_INLINE bool put_row(struct own *w, struct rows *rows, uint32_t i, uint64_t hash,
                           bool wide) {
   struct store *s = w->base.store;
@@ -144,8 +144,9 @@ INDEX_INLINE bool put_row(struct own *w, struct rows *rows, uint32_t i, uint64_t
   return id != INDEX_NONE || insert(w, numbered, hash, end);
 }
 
-/* Answers those of n rows from `from` on that are what their tags say; the others, nearly
- * always new ones, are marked new. */
+/* Probes the index for n rows, starting at `from`, and compares them with the candidates.
+ * Matches are answered as old. The other rows, nearly always new states, are provisionally
+ * marked new. */
 INDEX_INLINE void recognise(struct own *w, struct rows *rows, struct glance *g, uint32_t from,
                             uint32_t n, bool wide) {
   const struct store *s = w->base.store;
@@ -165,8 +166,8 @@ INDEX_INLINE void recognise(struct own *w, struct rows *rows, struct glance *g, 
   }
 }
 
-/* Puts n rows from `from` on, whose own hashes are in g; returns the first one not
- * answered. */
+/* Puts n rows, starting at `from`, whose masked hashes are in the probe. Returns the first
+ * unanswered row. */
 INDEX_INLINE uint32_t put_rows(struct own *w, struct rows *rows, struct glance *g,
                                uint32_t from, uint32_t n, bool wide) {
   uint32_t rest[GLANCE_ROWS] = {0}, n_rest = 0;
@@ -239,7 +240,7 @@ static void collapse_guess(struct store_work *work, struct rows *rows, uint32_t 
     guess_all(s, hash, n, ref, false);
 }
 
-/* The id of the row in work, found by its parts' numbers. */
+/* The id of the current row, found by the numbers of its parts, or STORE_NONE. */
 INDEX_INLINE uint64_t find_row(struct own *w, const struct single *row, uint64_t hash,
                                bool wide) {
   struct store *s = w->base.store;

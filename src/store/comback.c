@@ -1,26 +1,23 @@
-/* comback.c - the ComBack method: of each state some bits of its hash and a way back.
+/* comback.c - the ComBack store: some hash bits and a backedge for each state.
  *
- * Westergaard, Kristensen, Brodal and Arge, "The ComBack Method - Extending Hash Compaction
- * with Backtracking" (ATPN 2007). The state table is an index (index/index.h) from hashes to
- * the numbers of the states that may have them; the backedge table (back/backedges.h) says from
- * which other state each was reached, and by which event. A state whose hash is that of stored
- * ones may be any of them, or new. So these are rebuilt, by going back to a state that is known
- * and firing the events of the way forth (back/rebuild.h), and compared byte by byte: no answer
- * depends on hashes being different, only the time does.
+ * See Westergaard, Kristensen, Brodal and Arge, "The ComBack Method - Extending Hash Compaction
+ * with Backtracking" (ATPN 2007). The state table (index/index.h) maps a hash to the ids of
+ * candidate states, and the backedge table (back/backedges.h) records each state's predecessor
+ * and event. A candidate is reconstructed, by following backedges to a known state and firing
+ * the events of that path (back/rebuild.h), and is then compared byte by byte. So hash
+ * collisions cost time, but never change an answer.
  *
- * Rows are put in three steps. The first looks all of them up, and compares those whose
- * candidates are known; the second rebuilds the other candidates together, so that ways that
- * they share are gone once; the third stores those that are new, in the order of the rows,
- * which may be found among themselves by then.
+ * Rows are put in three steps. The first looks all of them up and compares the candidates that
+ * are known. The second reconstructs the other candidates together, so that shared prefixes are
+ * fired once. The third stores the new rows in order, and detects duplicates among them.
  *
- * Known are states without a way back, the open states of an order that says which these are
- * (shed), anchors on the ways of the others, and the states in a cache. These are variants 2
- * and half of 4 of section 6.5; with `numbers` open states are rebuilt, too. `shorten` is
- * variant 1: a state that is found again gets the new way if that is shorter. Where the
- * transition system can undo events (nets can, others on demand), those of the row are undone
- * along the way of the state that it may be, which is variant 3, unless `forward` is asked for.
- * With `actions` ways back do not say which choice of an action was taken, which is variant 5
- * (back/choices.h).
+ * The known states are those without a backedge, the anchors, the cached states, and the open
+ * states if the order reports them through shed(). These are variant 2 and half of variant 4 in
+ * section 6.5 of the paper; with the option `numbers`, open states are reconstructed too.
+ * `shorten` is variant 1: a state that is reached again gets the new backedge if its path is
+ * shorter. If the model can undo events (nets always can, others on request), the events on the
+ * candidate's path are undone from the row instead, which is variant 3, unless `forward` is
+ * given. `actions` is variant 5: backedges do not record an action's outcome (back/choices.h).
  */
 #include "store/back/choices.h"
 #include "store/back/rebuild.h"
@@ -33,9 +30,9 @@
 #include <assert.h>
 #include <string.h>
 
-#define ROWS   1152u /* looked at together */
-#define APART  8u    /* events from one anchor to the next at first, unless the user says so */
-#define CACHED 256u  /* states, unless the user says how many */
+#define ROWS   1152u /* rows that are looked up together */
+#define APART  8u    /* the initial default for the events between anchors */
+#define CACHED 256u  /* the default size of the cache, in states */
 
 struct store {
   struct budget *budget;
@@ -45,19 +42,19 @@ struct store {
   uint64_t hash_mask; /* for tests; 0: all bits */
   uint64_t cached;    /* states in each worker's cache */
   bool shortens, numbers, backward;
-  bool chooses;        /* how many anchors there are */
+  bool chooses;        /* the distance between anchors is chosen automatically */
   uint64_t work_bytes; /* of all workers */
 };
 
-/* A worker's own. */
+/* Per-worker data. */
 struct own {
   struct store_work base;
   struct rebuild rebuild;
-  uint64_t states; /* before the rows in work */
-  uint32_t *fresh; /* of each state stored since then, its row */
-  uint8_t *row[2]; /* room for rows of choices_before() */
-  uint32_t first;  /* of the rows put */
-  uint8_t *packed; /* the row in work, its length; 0: it was not packed yet */
+  uint64_t states; /* states stored before the current rows */
+  uint32_t *fresh; /* the row of each state stored since then */
+  uint8_t *row[2]; /* scratch rows for choices_before() */
+  uint32_t first;  /* the first of the current rows */
+  uint8_t *packed; /* the current row, packed; `bytes` is 0 until it has been packed */
   uint32_t bytes;
   struct rows *rows;
 };
@@ -142,7 +139,7 @@ static void comback_prefetch(const struct store_work *work, const uint64_t *hash
 
 /* ---- looking up ---- */
 
-/* A row that is looked up. */
+/* The row being looked up. */
 struct sought {
   struct own *own;
   uint32_t row;
@@ -159,8 +156,9 @@ static bool is_row(const struct rows *rows, uint32_t i, const uint8_t *row, uint
   return rows->batch.edge[i].length == length && memcmp(rows_at(rows, i), row, length) == 0;
 }
 
-/* Variant 5: the event of row i as ways back say it, its parent being known. The choices before
- * it are mostly rows of the same batch, else they are fired. */
+/* The event to record for row i, whose parent must be stored. For variant 5 this counts the
+ * earlier outcomes with the same hash. They are usually the preceding rows of the batch; any
+ * others are fired. */
 static struct ts_event event_of(struct own *own, const struct rows *rows, uint32_t i) {
   const struct store *s = own->base.store;
   struct ts_event event = rows->batch.edge[i].event;
@@ -185,8 +183,8 @@ static struct ts_event event_of(struct own *own, const struct rows *rows, uint32
   return event;
 }
 
-/* Variant 1: a state that was found again gets the way by this row, if it is shorter. Only as
- * far as the next state that is kept whole, which is what rebuilding it costs. */
+/* Variant 1: gives a matched state the backedge of row i if that shortens its path. Paths are
+ * measured only to the nearest state kept in full, since that is what reconstruction costs. */
 static void shorten(struct own *own, const struct rows *rows, uint32_t i, uint64_t state) {
   enum { MOST = 1 << 20 };
   struct store *s = own->base.store;
@@ -209,9 +207,9 @@ static void answer_old(struct own *own, uint32_t i, uint64_t state) {
   shorten(own, rows, i, state);
 }
 
-/* A state that was rebuilt goes into the cache, for what is met again is soon met once more.
- * Measured beside a cache of new states only, on ten models depth-first: 0.71 of the time in
- * the geometric mean, 0.23 to 0.94; breadth-first no difference. */
+/* Caches a reconstructed state, because a state that was matched once is soon matched again.
+ * Compared with caching only new states, depth-first search on ten models takes 0.71 of the
+ * time (geometric mean; 0.23 to 0.94). Breadth-first search is unaffected. */
 static void keep(struct own *own, uint64_t state, const uint8_t *row, uint32_t length) {
   if (own->rebuild.cache.places == 0 || length == 0)
     return;
@@ -220,7 +218,7 @@ static void keep(struct own *own, uint64_t state, const uint8_t *row, uint32_t l
   own->bytes = 0;
 }
 
-/* A state that was rebuilt, for all rows that may be it. */
+/* Compares a reconstructed state with all rows that requested it. */
 static void found(void *context, uint64_t state, uint32_t want, const uint8_t *row,
                   uint32_t length) {
   struct own *own = context;
@@ -233,7 +231,7 @@ static void found(void *context, uint64_t state, uint32_t want, const uint8_t *r
   }
 }
 
-/* A way that is longer than there is room for nodes. */
+/* Reconstructs and compares a state whose path is too long for rebuild_add(). */
 static void rebuild_alone(struct own *own, uint64_t state, uint32_t i) {
   struct rebuild *r = &own->rebuild;
   uint32_t length = rebuild_state(r, state, r->row[0]);
@@ -241,7 +239,7 @@ static void rebuild_alone(struct own *own, uint64_t state, uint32_t i) {
     answer_old(own, i, state);
 }
 
-/* Whether a state is this row, by undoing the events of its way. */
+/* Compares the row with a state by undoing events, if that is enabled and possible. */
 static enum rebuild_answer undo(const struct sought *sought, uint64_t state) {
   struct own *own = sought->own;
   if (!own->base.store->backward || !rebuild_undoes(&own->rebuild))
@@ -255,7 +253,8 @@ static enum rebuild_answer undo(const struct sought *sought, uint64_t state) {
   return answer;
 }
 
-/* Whether a state that may be this row is, if that can be said at once: else it is wanted. */
+/* The comparison for index_find(). If it cannot be decided at once, this requests the
+ * candidate's reconstruction and returns false; compare_rebuilt() may answer the row later. */
 static inline bool is_known_same(const void *context, uint64_t state) {
   const struct sought *sought = context;
   struct own *own = sought->own;
@@ -279,7 +278,7 @@ static inline bool is_known_same(const void *context, uint64_t state) {
   return own->rows->answer[sought->row] == STORE_OLD;
 }
 
-/* Rows that are stored are marked old, all others new. */
+/* Answers rows [from, to) without storing any. */
 static void look_up(struct own *own, struct rows *rows, uint32_t from, uint32_t to) {
   enum { AHEAD = 16 };
   struct store *s = own->base.store;
@@ -309,13 +308,13 @@ static void comback_find(struct store_work *work, struct rows *rows, uint32_t fr
 
 /* ---- storing ---- */
 
-/* Whether a state that was stored for a row before is this row. */
+/* Whether the row equals a state that was stored for an earlier row of this batch. */
 static inline bool is_fresh_same(const void *context, uint64_t state) {
   const struct sought *sought = context;
   const struct own *own = sought->own;
   const struct rows *rows = own->rows;
   if (state < own->states)
-    return false; /* it was looked up */
+    return false; /* look_up() has compared it */
   uint32_t row = own->fresh[state - own->states];
   return is_row(rows, row, rows_at(rows, sought->row), rows->batch.edge[sought->row].length);
 }
@@ -328,11 +327,12 @@ static struct back_way way_of(struct own *own, uint32_t i) {
   return way;
 }
 
-/* How far apart anchors are, unless the user said so: the tables are to take 15 bytes a state,
- * of which the index takes 9 to 10.7, and a little less while there are few states, for what
- * does not grow with them is more then. */
+/* Adjusts the distance between anchors from time to time, unless the user fixed it. The target
+ * is 15 bytes per state for all tables, of which the index takes 9 to 10.7. It is slightly
+ * lower while there are few states, since fixed costs weigh more then. */
 static void space_anchors(struct store *s) {
-  enum { BYTES = 234, FEW = 230, INDEX = 171, LEAST = 4, OFTEN = 1024 }; /* sixteenths */
+  /* BYTES, FEW and INDEX are in sixteenths of a byte */
+  enum { BYTES = 234, FEW = 230, INDEX = 171, LEAST = 4, OFTEN = 1024 };
   struct back *b = &s->back;
   uint64_t n = b->edges.n, taken = backedges_reserved(&b->edges) * 16 / (n + 1) + INDEX;
   uint64_t whole = vectors_used(&b->whole) * 16 / (b->whole.n + 1);
@@ -343,7 +343,7 @@ static void space_anchors(struct store *s) {
   b->apart = b->apart < LEAST ? LEAST : b->apart;
 }
 
-/* Stores row i; false, and nothing is changed, if memory ran out. */
+/* Stores row i. False, and it is not stored, if memory ran out. */
 static bool insert(struct own *own, uint32_t i, uint64_t hash, uint64_t *end) {
   struct store *s = own->base.store;
   struct back_next next;
@@ -390,7 +390,7 @@ static uint32_t comback_put(struct store_work *work, struct rows *rows, uint32_t
   return to;
 }
 
-/* ---- the rest ---- */
+/* ---- the other operations ---- */
 
 static uint32_t comback_get(struct store_work *work, uint64_t ref, uint8_t *row) {
   struct store *s = work->store;
@@ -424,8 +424,8 @@ static void comback_usage(const struct store *s, struct store_usage *usage) {
   usage->refired = s->back.fired;
 }
 
-/* Some states are rebuilt: their events can be fired, and what comes out can be packed. The one
- * state of a model in which nothing varies has no bytes. */
+/* Also reconstructs a sample of the states, to test that their events can be fired. A length of
+ * 0 is valid only for the single state of a model without variables. */
 static const char *comback_check(struct store_work *work) {
   enum { SAMPLE = 64 };
   struct store *s = work->store;

@@ -1,37 +1,38 @@
-/* compact.c - hash compaction: of every state only some bits of its hash are kept.
+/* compact.c - hash compaction: only some bits of each state's hash are kept.
  *
- * Wolper and Leroy ("Reliable hashing without collision detection", CAV 1993) and
- * Stern and Dill ("Improved probabilistic verification by hash compaction", CHARME
- * 1995) keep a hash instead of the state; two states with the same hash are taken
- * for one. Here the hash's high `width` bits are a value, and the set of values is
- * a table that leaves out what a value's place determines (values/values.c). When memory
- * is exhausted and the width was not the user's choice, all values give up low bits.
+ * Wolper and Leroy ("Reliable hashing without collision detection", CAV 1993) and Stern and
+ * Dill ("Improved probabilistic verification by hash compaction", CHARME 1995) keep a hash
+ * instead of the state, so two states with the same hash count as one. Here a state's value is
+ * the highest `width` bits of its hash, and the values are kept in a quotienting table
+ * (values/values.c). When memory is short and the user did not fix the width, all values drop
+ * low bits.
  *
- * The estimate: a state not stored before is taken for old with the probability p =
- * entries / 2^width, if the hash is uniform. So to each state that was stored belong
- * p / (1 - p) expected ones that were not (docs/methods/estimates.md). Values that become one
- * when bits are given up cost no state: both were expanded.
+ * For a uniform hash, a new state looks visited with probability p = entries / 2^width. Each
+ * stored state therefore accounts for p / (1 - p) expected omissions
+ * (docs/methods/estimates.md). Values that merge when bits are dropped cause no omission,
+ * because both states were already accepted as new.
  */
 #include "store/store.h"
 #include "store/values/values.h"
 
-#define COMPACT_BATCH 128u /* rows whose lines are prefetched at once */
+#define COMPACT_BATCH 128u /* rows whose cache lines are prefetched at once */
 
-enum { MARGIN = 12 /* bits more than the number of states has: of 4096 one may go astray */ };
+enum { MARGIN = 12 /* minimum width above log2(states): 1 in 4096 is omitted */ };
 
 struct store {
-  struct store_work work; /* of all workers */
+  struct store_work work; /* shared by all workers */
   struct values values;
-  uint64_t states; /* put */
+  uint64_t states; /* states accepted as new */
+  /* The expected number of omitted states. */
   double wrong;
-  double one;         /* probability of one value */
+  double one;         /* probability that a hash has a given value */
   uint64_t hash_mask; /* for tests; 0: all bits */
   uint32_t hash_bits; /* for tests; 64: all bits */
   bool automatic;     /* the width may shrink */
-  uint64_t moving;    /* states that come from another store, whose memory goes bit by bit */
+  uint64_t moving;    /* states that migrate here from a store that frees memory as they do */
 };
 
-/* After the width changed. */
+/* Must be called whenever the width changes. */
 static void set_chance(struct store *s) {
   uint32_t width = s->values.layout.width, bits = width < s->hash_bits ? width : s->hash_bits;
   s->one = 1 / ((double)(UINT64_C(1) << (bits - 1)) * 2);
@@ -48,17 +49,17 @@ static bool narrow(struct store *s) {
   return narrowed;
 }
 
-/* Whether growing would take more than a quarter of what the budget has left, while the
- * values have more bits than it takes to tell them apart: then these go first. */
+/* Whether to drop bits rather than grow: growing would take more than a quarter of the free
+ * budget, and the values are wider than is needed to distinguish the states. */
 static bool is_dear(const struct values *v) {
-  enum { SURE = 10 }; /* with 2 log n + SURE bits a match is wrong once in 2000 searches */
+  enum { SURE = 10 }; /* with 2 log2 n + SAFE_BITS bits, 1 search in 2000 has an omission */
   uint64_t left = budget_left_nominal(v->budget);
   uint32_t log = 64u - (uint32_t)__builtin_clzll(v->entries | 1);
   return v->bytes / 4 > left / 4 && v->layout.width > 2 * log + SURE;
 }
 
-/* Room for one entry more. When the table can neither grow nor narrow it goes on to
- * be filled. */
+/* Makes sure that one more entry fits. A table that can neither grow nor narrow is filled
+ * beyond its usual load. False if that limit is reached too. */
 static bool make_room(struct store *s) {
   struct values *v = &s->values;
   if (v->broken)
@@ -71,8 +72,8 @@ static bool make_room(struct store *s) {
   return values_press(v);
 }
 
-/* The most bits of which a table of two thirds of the room can hold twice the states to
- * come, but no fewer than are worth it. */
+/* The largest width at which a table in two thirds of the available memory holds twice the
+ * migrating states, but not less than MARGIN requires. */
 static uint32_t fitting_width(const struct store_config *config) {
   uint32_t width = VALUES_MOST_WIDTH,
            log = 64u - (uint32_t)__builtin_clzll(2 * config->states | 1);
@@ -144,7 +145,7 @@ static uint32_t compact_put(struct store_work *work, struct rows *rows, uint32_t
       if (__builtin_expect(values_is_full(&s->values), 0)) {
         if (!make_room(s))
           return from;
-        if (values_has(&s->values, own_hash(s, hash[from]))) { /* with fewer bits it is old */
+        if (values_has(&s->values, own_hash(s, hash[from]))) { /* matches at the new width */
           answer[from] = STORE_OLD;
           continue;
         }

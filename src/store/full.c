@@ -1,14 +1,14 @@
-/* full.c - the exact store: every state, packed, found by a hash index.
+/* full.c - the default store: every state is kept in packed form and found by a hash index.
  *
- * Three parts: the packed states by number (vectors.h), the index from hashes to
- * numbers (index.h), and what few searches want: opaque bits and the marks of
- * removed states, both arrays by number that exist only if used.
+ * It consists of the packed states by id (room/vectors.h), the index from hashes to ids
+ * (index/index.h), and two arrays that exist only if the search needs them: the opaque bits and
+ * the marks of removed states.
  *
- * A batch is put in three passes. The first looks at all home buckets, and at those
- * after where these are full, and prefetches the vectors whose tags are right; the
- * second compares them, row by row packed (then rows->met hears); the third looks up and
- * inserts what is left, nearly always new states. So the ways from memory overlap, and whether
- * a state is old, which no processor can predict, decides on no branch: they are listed.
+ * A batch is put in three passes. The first probes the index for all rows and prefetches the
+ * states whose tags match. The second packs the rows, compares them with those states and calls
+ * the match hook. The third looks up and inserts the remaining rows, which are nearly always
+ * new. Thus cache misses overlap, and the unpredictable question whether a state is old selects
+ * a list instead of a branch.
  */
 #include "store/index/glance.h"
 #include "store/room/extra.h"
@@ -24,30 +24,31 @@
 #include <assert.h>
 #include <string.h>
 
-#define FULL_BATCH  GLANCE_ROWS /* rows whose lines are prefetched at once */
-#define FULL_PACKED (32u << 10) /* and bytes of their packed states */
+#define FULL_BATCH  GLANCE_ROWS /* the most rows that are handled at once */
+#define FULL_PACKED (32u << 10) /* the most bytes that they may take when packed */
 
 struct store {
   struct budget *budget;
-  const struct ts_shape *patched; /* rows are packed from their parents, which are never
-                                   * removed; NULL: they are not */
+  /* The shape if rows are packed by patching their parents, otherwise NULL. Patching requires
+   * that entries are never reused. */
+  const struct ts_shape *patched;
   struct pack *pack;
   struct index index;
   struct vectors vectors;
-  uint64_t states, hash_mask; /* stored and not removed; for tests, 0: all bits */
+  uint64_t states, hash_mask; /* states currently stored; the mask for store_hash() */
   struct extra extra;         /* opaque bits */
   struct vacant removed;
-  uint32_t room;       /* bytes for each of the rows that are packed at once */
-  uint32_t rows;       /* how many these are */
-  bool draining;       /* the index is gone, and so are the first states */
+  uint32_t room;       /* buffer bytes per packed row */
+  uint32_t rows;       /* rows that are packed at once */
+  bool draining;       /* the index has been freed, and perhaps the first states */
   uint64_t work_bytes; /* of all workers */
 };
 
-/* A worker's own: the rows in work, packed. */
+/* Per-worker data, with a buffer for packed rows. */
 struct own {
   struct store_work base;
   struct packer packer;
-  uint8_t packed[]; /* [rows * room] */
+  uint8_t packed[]; /* [rows * row_bytes] */
 };
 
 static inline struct own *own_of(struct store_work *work) {
@@ -127,7 +128,7 @@ static void full_prefetch(const struct store_work *work, const uint64_t *hash, u
     index_prefetch(&s->index, own_hash(s, hash[i]));
 }
 
-struct sought { /* what is looked for */
+struct sought { /* the packed state being looked up */
   const struct store *store;
   const uint8_t *packed;
   uint32_t bytes;
@@ -139,19 +140,19 @@ static inline bool is_same(const void *context, uint64_t id) {
   return vectors_same(&s->vectors, id, sought->packed, sought->bytes);
 }
 
-/* Row i, packed. */
+/* Packs row i into the worker's buffer. */
 static inline struct sought seek(struct own *own, const struct rows *rows, uint32_t i) {
   const struct store *s = own->base.store;
   return (struct sought){s, own->packed, packer_row(&own->packer, rows, i, own->packed)};
 }
 
-struct work { /* rows of a batch */
+struct work { /* the rows that are being put together */
   struct glance glance;
   const uint8_t *packed;
-  uint32_t bytes[FULL_BATCH]; /* of the packed row, which is at packed + k * s->room */
+  uint32_t bytes[FULL_BATCH]; /* size of packed row k, which is at packed + k * s->row_bytes */
 };
 
-/* Both ends: one in five vectors of 14 bytes spans two cache lines. */
+/* Prefetches both ends of a state: one in five vectors of 14 bytes spans two cache lines. */
 static inline void prefetch_vector(const struct store *s, uint64_t id) {
   const uint8_t *at = vectors_at(&s->vectors, id);
   prefetch_read(at);
@@ -173,8 +174,8 @@ static inline struct sought packed_row(const struct store *s, const struct work 
   return (struct sought){s, w->packed + (size_t)k * s->room, w->bytes[k]};
 }
 
-/* Answers those of n rows from `from` on that are what their tags say; the others,
- * nearly always new ones, are marked new. */
+/* Compares n rows, starting at `from`, with the candidates that the probe found. Matches are
+ * answered as old. The other rows, nearly always new states, are provisionally marked new. */
 static void recognise(const struct store *s, uint32_t from, const struct work *w, uint32_t n,
                       uint8_t *answer, uint64_t *ref) {
   const struct glance *g = &w->glance;
@@ -189,7 +190,7 @@ static void recognise(const struct store *s, uint32_t from, const struct work *w
   }
 }
 
-/* The same in the place of a removed state. */
+/* Like insert(), but into the vacant entry `id`. */
 static bool reuse(struct store *s, uint64_t hash, const struct sought *sought, uint64_t *end,
                   uint64_t id) {
   if (!index_insert_at(&s->index, hash, id, end)) {
@@ -202,7 +203,7 @@ static bool reuse(struct store *s, uint64_t hash, const struct sought *sought, u
   return true;
 }
 
-/* Stores the packed state; false, and nothing is changed, if memory ran out. */
+/* Stores the packed state and sets *ref. False, and nothing changes, if memory ran out. */
 static inline bool insert(struct store *s, uint64_t hash, const struct sought *sought,
                           uint64_t *end, uint64_t *ref) {
   uint64_t id = s->vectors.n;
@@ -224,6 +225,7 @@ static inline bool insert(struct store *s, uint64_t hash, const struct sought *s
   return true;
 }
 
+/* Looks up one packed row and inserts it if it is new. False if memory ran out. */
 INDEX_INLINE bool put_row(struct store *s, uint64_t hash, const struct sought *sought,
                           uint8_t *answer, uint64_t *ref, bool wide) {
   uint64_t *end, id = index_find(&s->index, hash, is_same, sought, wide, &end);
@@ -232,7 +234,7 @@ INDEX_INLINE bool put_row(struct store *s, uint64_t hash, const struct sought *s
   return id != INDEX_NONE || insert(s, hash, sought, end, ref);
 }
 
-/* One row by itself, as depth-first search puts them. */
+/* Puts a single row, as depth-first search does. */
 INDEX_INLINE bool put_alone(struct own *own, struct rows *rows, uint32_t i, bool wide) {
   struct store *s = own->base.store;
   struct sought sought = seek(own, rows, i);
@@ -247,7 +249,7 @@ static bool put_alone_plain(struct own *own, struct rows *rows, uint32_t i) {
   return put_alone(own, rows, i, false);
 }
 
-/* Puts the rows marked new; returns the first not answered. */
+/* Puts the rows that are marked new. Returns the first unanswered row. */
 INDEX_INLINE uint32_t put_rest(struct store *s, const struct work *w, uint32_t from, uint32_t n,
                                uint8_t *answer, uint64_t *ref, bool wide) {
   uint32_t rest[FULL_BATCH] = {0}, n_rest = 0;
@@ -397,7 +399,7 @@ static uint32_t full_each(struct store_work *work, uint64_t *cursor, struct rows
   return n;
 }
 
-/* The index goes at once, which is more memory than most other stores take in all. */
+/* Frees the index at once. It is larger than the whole of most other stores. */
 static void full_release(struct store_work *work, uint64_t cursor, uint32_t n) {
   struct store *s = work->store;
   if (!s->draining)
@@ -418,10 +420,10 @@ static void full_usage(const struct store *s, struct store_usage *usage) {
                  extra_used(&s->extra, s->vectors.n);
 }
 
-/* The entries that the index leads to, one by one. */
+/* The context for checking each entry of the index. */
 struct census {
   const struct store *store;
-  uint64_t *met; /* bitmap */
+  uint64_t *met; /* bitmap of the ids found so far */
   const char *broken;
 };
 

@@ -1,6 +1,6 @@
-/* rows.c - room for successors, made once per search.
+/* rows.c - allocation and checkpointing of batches of successors.
  *
- * The rows and their hashes, parents and answers are in one block, so the loop
+ * The rows and all their arrays are in one block that is allocated once, so the main loop
  * allocates nothing per state.
  */
 #include "store/rows.h"
@@ -18,7 +18,8 @@ uint32_t rows_events(const struct ts_shape *shape) {
   return n < 1 ? 1 : n > MOST ? MOST : n;
 }
 
-/* Cuts `bytes` off the block, aligned for rows and vector instructions. */
+/* Takes `bytes` from the block, keeping the 64-byte alignment that vector instructions
+ * prefer. */
 static void *cut(uint8_t **at, size_t bytes) {
   uint8_t *piece = *at;
   *at += (bytes + 63) & ~(size_t)63;

@@ -1,12 +1,12 @@
-/* rows.h - rows and what goes with each: the one currency between door, loop, order, store.
+/* rows.h - a batch of successors with the data that the model, search and store exchange.
  *
- * A row is a whole state, with the edge that led to it in the batch. Index i is row i in
- * every array. Each array is filled by one part only: the batch by the transition system,
- * the hashes and parents by the loop, ref and answer by the store, number and pred by the
- * search. A part that knows less leaves an array NULL: what a store reads is said in store.h.
+ * A row is an unpacked state; the batch also holds the edge that led to it. Index i refers to
+ * row i in every array. Each array has one writer: the model fills the batch, the main loop the
+ * hashes and parents, the store ref and answer, and the search number and pred. Arrays that
+ * nothing will read may be NULL; store.h says what a store reads.
  *
- * parent and ref are the store's names of states, number is the search's: the place in the
- * order of discovery, or a node of its tree.
+ * parent and ref are the store's refs. number and pred are the search's state numbers: the rank
+ * in discovery order, or a node of the search tree.
  */
 #ifndef CAIRN_STORE_ROWS_H
 #define CAIRN_STORE_ROWS_H
@@ -21,11 +21,11 @@
 
 struct rows;
 
-/* While rows are put: those of [from, to) that are of stored states are answered, and none of
- * the others is stored yet; earlier rows of the same call may be, and these may be of their
- * states. Whoever hears of it may take states out of the store, leaves STORE_NONE in ref of the
- * rows that are done with, and `to` in told: if memory runs out before, those rows must not be
- * put again. */
+/* A hook that put() may call for rows [from, to) when it has answered those that match stored
+ * states, and has inserted none of the others yet. Earlier rows of the same put() may have been
+ * inserted, and can be among the states matched. The hook may remove states from the store. It
+ * sets ref to STORE_NONE for the rows that it has dealt with, and `notified` to `to`: if put()
+ * then runs out of memory at an earlier row, those rows must not be put again. */
 struct rows_met {
   void (*hear)(void *context, struct rows *, uint32_t from, uint32_t to); /* or NULL */
   void *context;
@@ -34,26 +34,27 @@ struct rows_met {
 
 struct rows {
   struct ts_batch batch;
-  uint64_t *raw, *hash; /* of the row, before and after hash_finish() */
-  uint64_t *parent;     /* the state it was reached from, STORE_NONE: initial */
-  uint64_t *ref;        /* filled when the store was asked, like answer */
+  uint64_t *raw, *hash; /* the row's hash before and after hash_finish() */
+  uint64_t *parent;     /* the ref of the predecessor; STORE_NONE for an initial state */
+  uint64_t *ref;        /* filled by the lookup, like answer */
   uint64_t *number;
-  uint64_t *pred;   /* the number of the state it was reached from, STORE_NONE: initial */
-  uint8_t *answer;  /* an enum store_answer */
-  bool has_parents; /* parent[i] is this store's name of a stored state, or STORE_NONE, and the
-                     * edges say what changed since; else a store may not read parent */
+  uint64_t *pred;  /* the number of the predecessor; STORE_NONE for an initial state */
+  uint8_t *answer; /* an enum store_answer */
+  /* parent[i] is the current store's ref of a stored state, or STORE_NONE, and the edges say
+   * what changed since. If false, a store must not read parent. */
+  bool has_parents;
   struct rows_met met;
-  size_t bytes; /* of the one block that holds all of these; 0: others own them */
+  size_t bytes; /* size of the block that holds all arrays; 0 if they are borrowed */
 };
 
-/* Room for `capacity` rows of a shape, from BUDGET_OPEN. False if the budget is exhausted. */
+/* Allocates `capacity` rows from BUDGET_OPEN. False if the budget is exhausted. */
 bool rows_open(struct rows *, const struct ts_shape *, struct budget *, uint32_t capacity);
 void rows_close(struct rows *, struct budget *);
 
-/* Saves the rows in hand, or loads them into rows of the same shape and capacity. */
+/* Saves the current rows, or loads them into rows of the same shape and capacity. */
 void rows_pass(struct rows *, struct sink *);
 
-/* For stores: of rows [from, to) those of stored states are answered. */
+/* For stores: calls the match hook, if there is one, for rows [from, to). */
 static inline void rows_hear(struct rows *rows, uint32_t from, uint32_t to) {
   if (rows->met.hear != NULL)
     rows->met.hear(rows->met.context, rows, from, to);
@@ -63,7 +64,7 @@ static inline uint8_t *rows_at(const struct rows *rows, uint32_t i) {
   return rows->batch.rows + i * rows->batch.stride;
 }
 
-/* A row that was fired, with its edge and hashes, in the place of another one. */
+/* Copies row `from`, with its edge and hashes, over row `to`. */
 static inline void rows_move(struct rows *rows, uint32_t to, uint32_t from) {
   if (to == from)
     return;
@@ -73,7 +74,7 @@ static inline void rows_move(struct rows *rows, uint32_t to, uint32_t from) {
   rows->hash[to] = rows->hash[from];
 }
 
-/* Exchanges two such rows; `spare` has room for one. */
+/* Exchanges two rows with their edges and hashes; `spare` is a buffer for one row. */
 static inline void rows_swap(struct rows *rows, uint32_t a, uint32_t b, uint8_t *spare) {
   const struct ts_edge edge = rows->batch.edge[a];
   const uint64_t raw = rows->raw[a], hash = rows->hash[a];
@@ -85,7 +86,7 @@ static inline void rows_swap(struct rows *rows, uint32_t a, uint32_t b, uint8_t 
   rows->hash[b] = hash;
 }
 
-/* One state, copied, is all that there is; `raw`: its hash_raw(). */
+/* Makes the batch hold just a copy of this state, whose hash_raw() is `raw`. */
 static inline void rows_set(struct rows *rows, const uint8_t *row, uint32_t length,
                             uint64_t raw) {
   memcpy(rows_at(rows, 0), row, rows->batch.stride);
@@ -95,10 +96,11 @@ static inline void rows_set(struct rows *rows, const uint8_t *row, uint32_t leng
   rows->hash[0] = hash_finish(raw);
 }
 
-/* How many rows make a good batch for a shape: enough to hide memory latency, few
- * enough to stay in the caches next to the processor. */
+/* A good number of rows per batch: enough to hide memory latency, and few enough to stay in the
+ * fastest caches. */
 uint32_t rows_enough(const struct ts_shape *);
-/* The most events of one state that are taken into account when room is made. */
+/* The number of events per state to allocate rows for: the shape's bound, clamped to 1 to
+ * 128. */
 uint32_t rows_events(const struct ts_shape *);
 
 #endif

@@ -1,4 +1,4 @@
-/* store.c - the list of stores, and what each must have. */
+/* store.c - the list of stores, and the functions that each trait requires. */
 #include "store/store.h"
 
 #include "base/seam.h"

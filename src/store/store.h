@@ -1,13 +1,13 @@
-/* store.h - the set of states seen so far.
+/* store.h - the interface to the set of visited states.
  *
- * A store answers one question well, for a batch of states at a time: have I
- * seen these? Everything else that a search remembers about a state (parents,
- * colours, depth, counters) is kept by the search, by id where the store has
- * ids, else in the `bits` that travel with each entry. No store knows a search.
+ * A store looks up a batch of states at a time and says which of them are new. Everything else
+ * that is recorded per state (parents, colours, depth, counters) belongs to the search, which
+ * keeps it in arrays indexed by id if the store has ids, and otherwise in the opaque `bits` of
+ * each entry. No store depends on a search.
  *
- * An implementation is one file without a header and a line of kinds.def: it exports one
- * constant store_kind. What it can do it declares in `has`; impossible combinations are
- * refused in words before a run.
+ * An implementation is a file that exports one constant store_kind, plus a line in kinds.def.
+ * It declares its traits in `has`, so that impossible combinations are refused before a run. A
+ * "ref" is the 64-bit value by which a store identifies a state.
  */
 #ifndef CAIRN_STORE_STORE_H
 #define CAIRN_STORE_STORE_H
@@ -22,52 +22,53 @@
 
 enum store_answer { STORE_OLD, STORE_NEW };
 
-/* What a kind can do; a function that goes with a trait is there if and only if that is
- * declared. */
+/* The traits of a kind. A kind has an optional function if and only if it declares its
+ * trait. */
 enum store_has {
-  STORE_EXACT = 1,          /* OLD is never a mistake */
-  STORE_IDS = 2,            /* refs are dense, stable numbers from 0 in order of insertion */
-  STORE_HANDLES = 4,        /* refs name states, but need not be dense */
-  STORE_GETS = 8,           /* a ref gives the state back */
-  STORE_REMOVES = 16,       /* states can be forgotten one by one */
+  STORE_EXACT = 1,          /* a new state is never reported as STORE_OLD */
+  STORE_IDS = 2,            /* refs are dense, stable ids from 0, in order of insertion */
+  STORE_HANDLES = 4,        /* refs identify states, but need not be dense */
+  STORE_GETS = 8,           /* can return the state of a ref */
+  STORE_REMOVES = 16,       /* can remove single states */
   STORE_KEEPS_BITS = 32,    /* opaque bits per state, by ref */
-  STORE_GUESSES = 64,       /* finds in two steps */
-  STORE_DRAINS = 128,       /* states can be taken out, to go to another store */
+  STORE_GUESSES = 64,       /* can split a lookup into guess() and confirm() */
+  STORE_DRAINS = 128,       /* can hand its states over to another store */
   STORE_USES_PARENTS = 256, /* is faster or smaller for rows that have parents */
-  STORE_SAVES = 512,        /* can be written to a file and read again */
-  STORE_REBUILDS = 1024,    /* finds most states again by firing the events that led to them */
+  STORE_SAVES = 512,        /* can be saved in a checkpoint and loaded */
+  STORE_REBUILDS = 1024,    /* reconstructs most states by firing their events again */
   STORE_PATCHES = 2048,     /* is faster for long rows that have parents */
-  STORE_LISTS = 4096,       /* lists its refs; states with close refs are alike */
-  STORE_IN_TREE = 8192,     /* makes the nodes of the search's tree: search/tree/rebuilt.h */
+  STORE_LISTS = 4096,       /* can list its refs; states with close refs are similar */
+  STORE_IN_TREE = 8192,     /* creates the nodes of the search tree: search/tree/rebuilt.h */
   STORE_PAIRS = 16384       /* uses store_config.halves */
 };
 
-/* What a store does that rebuilds states; see comback.c. */
+/* Variants of the ComBack method; see comback.c. */
 enum store_variants {
-  STORE_SHORTENS = 1, /* ways back become shorter where a shorter one is found */
-  STORE_NUMBERS = 2,  /* open states are rebuilt as all others */
-  STORE_FORWARD = 4,  /* events are fired forward also where they can be undone */
-  STORE_ACTIONS = 8,  /* ways back do not say by which choice of an action */
-  STORE_BACKWARD = 16 /* the model is to be able to undo events, whatever that takes */
+  STORE_SHORTENS = 1, /* replace a backedge when a shorter path is found */
+  STORE_NUMBERS = 2,  /* reconstruct open states too, instead of keeping them in full */
+  STORE_FORWARD = 4,  /* fire events forward even where they could be undone */
+  STORE_ACTIONS = 8,  /* backedges record the action but not its outcome */
+  STORE_BACKWARD = 16 /* the model must be able to undo events, whatever that costs */
 };
 
 #define STORE_NO_ANCHORS UINT32_MAX
 #define STORE_NO_CACHE   UINT32_MAX
 
+/* Options of a store with STORE_REBUILDS. */
 struct store_rebuild {
-  uint32_t
-      cached; /* states that each worker has at hand; STORE_NO_CACHE; 0: the kind chooses */
-  uint32_t anchors;  /* events from one to the next; STORE_NO_ANCHORS; 0: the kind chooses */
-  uint32_t variants; /* of enum store_variants */
+  uint32_t cached;   /* states in each worker's cache, or STORE_NO_CACHE; 0: default */
+  uint32_t anchors;  /* events between anchors, or STORE_NO_ANCHORS; 0: automatic */
+  uint32_t variants; /* a set of enum store_variants */
 };
 
-/* Where a store that keeps pairs cuts states in two. That is chosen from a sample, whose size
- * depends on free memory, so it has to be kept for a store that is to be loaded again. */
+/* How a store with STORE_PAIRS splits states in two: by the mask `front` if `has_front`,
+ * otherwise at `middle`. The split is chosen from a sample whose size depends on free memory,
+ * so it must be recorded for a store that is to be loaded again. */
 struct store_halves {
   uint32_t middle; /* bits of the first half; 0: nothing was chosen */
   uint16_t has_front;
-  uint16_t is_fixed; /* open() takes it as it is; else it overwrites it */
-  uint64_t front[];  /* a row: the bits that belong to the first half */
+  uint16_t is_fixed; /* open() uses this split; otherwise it chooses one and writes it here */
+  uint64_t front[];  /* a mask over a row: the bits of the first half */
 };
 
 static inline size_t store_halves_bytes(const struct ts_shape *shape) {
@@ -77,46 +78,48 @@ static inline size_t store_halves_bytes(const struct ts_shape *shape) {
 struct store_config {
   const struct ts_shape *shape;
   struct budget *budget;
-  uint32_t bits;      /* opaque bits wanted per entry, 0 to 64 */
-  bool recycles;      /* the room of removed states is used again, and so are their refs:
-                       * ids stay below the most states that there were at a time */
+  uint32_t bits; /* opaque bits wanted per entry, 0 to 64 */
+  /* Reuse the memory and the refs of removed states, so that ids stay below the peak number of
+   * stored states. */
+  bool recycles;
   uint32_t hash_bits; /* for tests: only that many low bits of each hash are used; 0: all */
-  uint32_t parameter; /* from the kind's least to its most; 0: the kind chooses */
-  uint64_t size;      /* bytes of a table that does not grow; 0: the kind chooses */
+  uint32_t parameter; /* between the kind's min_parameter and max_parameter; 0: default */
+  uint64_t size;      /* bytes of a fixed-size table; 0: the kind chooses */
   uint32_t
-      kept_bits; /* only that many high bits of each hash are known, the others are 0; 0: all */
-  uint64_t states; /* that many will be put at once; 0: not known */
-  uint64_t room;   /* bytes that it may hope for, for those and more; 0: not known */
-  const struct ts_batch *sample; /* some states of the model, read by open() only, for kinds
-                                  * that fit themselves to what varies; or NULL */
-  struct store_halves *halves;   /* for STORE_PAIRS, or NULL */
-  const struct ts *ts; /* for STORE_REBUILDS: fires the events of rows again. NULL: it is not
-                        * known, and all states are kept whole */
-  const struct hash *hash; /* by which rows are hashed. NULL: it is not known, and ways back say
-                            * by which choice */
+      kept_bits;   /* only this many high bits of each hash are known, the rest are 0; 0: all */
+  uint64_t states; /* the number of states about to migrate into it; 0: unknown */
+  uint64_t room;   /* bytes that it can expect to get, for these and later states; 0: unknown */
+  /* Some states of the model, for kinds that adapt their layout to it, or NULL. Only open()
+   * reads them. */
+  const struct ts_batch *sample;
+  struct store_halves *halves; /* for STORE_PAIRS, or NULL */
+  /* For STORE_REBUILDS: the model whose events are fired again. If NULL, all states are kept in
+   * full. */
+  const struct ts *ts;
+  /* The hash function of the rows. If NULL, STORE_ACTIONS is ignored. */
+  const struct hash *hash;
   struct store_rebuild rebuild;
 };
 
 struct store_usage {
   uint64_t states;
-  uint64_t bytes;    /* of `reserved` what is in use: room to grow into is not, a table is */
-  uint64_t reserved; /* taken from the budget, to the byte, each worker's part included */
+  uint64_t bytes;    /* the used part of `reserved`; a hash table counts as a whole */
+  uint64_t reserved; /* exactly what was taken from the budget, workers included */
   uint64_t index_bytes, vector_bytes;
   const struct index
-      *index;           /* it has one: index_bytes_for() says how that will grow; or NULL */
-  double wrong_matches; /* expected number for a uniform hash; 0 when exact */
-  double wrong_chance;  /* that a new state put now would be called old */
-  uint32_t kept_bits;   /* of each state's hash, where no more is kept; else 0 */
-  uint32_t set_bits;    /* set for each state in a table of table_bits; else 0 */
+      *index;           /* its hash index, or NULL; index_bytes_for() predicts its growth */
+  double wrong_matches; /* expected number of omitted states for a uniform hash; 0 if exact */
+  double wrong_chance;  /* probability that a new state would now be reported as old */
+  uint32_t kept_bits;   /* hash compaction: bits kept of each hash; otherwise 0 */
+  uint32_t set_bits; /* bitstate hashing: bits set per state, out of table_bits; otherwise 0 */
   uint64_t table_bits;
-  bool rebuilds;    /* states, by firing events: */
-  uint64_t refired; /* events, by all workers that there are */
+  bool rebuilds;    /* it reconstructs states by firing events */
+  uint64_t refired; /* events fired for that, by all workers */
 };
 
 struct store;
 
-/* What a worker uses of a store; a kind with memory of its own for each begins its struct with
- * this one. */
+/* A worker's handle on a store. A kind with per-worker data starts its own struct with this. */
 struct store_work {
   struct store *store;
 };
@@ -124,99 +127,104 @@ struct store_work {
 struct store_kind {
   const char *name, *summary;
   unsigned has;
-  uint32_t least, most;  /* of the parameter; most 0: there is none */
-  const char *parameter; /* what it is */
-  bool sized;            /* store_config.size has a meaning */
-  uint32_t samples;      /* how many states of store_config.sample are of use, a power of two */
+  uint32_t least, most;  /* range of the parameter; maximum 0: there is none */
+  const char *parameter; /* its description */
+  bool sized;            /* it uses store_config.size */
+  uint32_t samples;      /* states wanted in store_config.sample: a power of two, or 0 */
 
-  /* Every kind has these. */
+  /* Every kind has the functions from open() to check(). */
 
-  /* Starts small. NULL if the budget is exhausted. */
+  /* Creates an empty store. NULL if the budget is exhausted. */
   struct store *(*open)(const struct store_config *);
   void (*close)(struct store *);
 
-  /* What one worker uses of the store; every worker ends before the store is closed. NULL if
-   * the budget is exhausted. */
+  /* Creates a worker's handle; NULL if the budget is exhausted. All handles must be ended
+   * before the store is closed. */
   struct store_work *(*begin)(struct store *);
   void (*end)(struct store_work *);
 
-  /* Insert-or-find, and find only, of rows [from, to): reads the batch (a state is never
-   * without bytes; its length is in its edge) and hash[i], the finished hash of row i, through
-   * store_hash(), and, with STORE_USES_PARENTS or STORE_PATCHES, parent[i] if the rows have
-   * parents (and with STORE_REBUILDS the event of the edge, which leads from there to the row);
-   * fills answer[i] and ref[i] (find: STORE_NEW and STORE_NONE if it is not there; a kind
-   * without STORE_IDS and STORE_HANDLES: 0 where it is there, and always after put). Equal
-   * rows within a batch are found too. Returns the first row not answered: less
-   * than `to` only if memory ran out, and then nothing of that row was stored. A kind with
-   * STORE_REMOVES may tell rows->met, some rows at a time, of those that it has recognised. */
+  /* put() looks up rows [from, to) and inserts the new ones; find() only looks them up.
+   *
+   * Both read the batch (a state's length is in its edge and is never 0) and hash[i], through
+   * store_hash(). With STORE_USES_PARENTS or STORE_PATCHES they read parent[i] if the rows have
+   * parents, and with STORE_REBUILDS also the event of the edge.
+   *
+   * Both fill answer[i] and ref[i]. For a missing state, find() gives STORE_NEW and STORE_NONE.
+   * Without STORE_IDS and STORE_HANDLES the ref of every stored state is 0.
+   *
+   * put() also detects duplicates within the batch. It returns the first unanswered row, which
+   * is less than `to` only if memory ran out; that row was then not stored. A kind with
+   * STORE_REMOVES may report matched rows to rows->on_match, some at a time.
+   */
   uint32_t (*put)(struct store_work *, struct rows *, uint32_t from, uint32_t to);
   void (*find)(struct store_work *, struct rows *, uint32_t from, uint32_t to);
 
-  /* Says that these hashes will be looked up soon. */
+  /* A hint that these hashes will be looked up soon. */
   void (*prefetch)(const struct store_work *, const uint64_t *hash, uint32_t n);
-  /* Fills all of the figures; those that do not apply are 0. */
+  /* Fills all statistics; those that do not apply are 0. */
   void (*usage)(const struct store *, struct store_usage *);
-  /* Walks the structure; a sentence naming the first broken invariant, or NULL. */
+  /* Checks the structure. Returns a description of the first broken invariant, or NULL. */
   const char *(*check)(struct store_work *);
 
-  /* STORE_GUESSES: find in two steps, so that other work can be done while memory is waited
-   * for. The first fills ref[i] with a guess from the hash alone, nearly always right,
-   * STORE_NONE for none; the second, with nothing put or removed in between, is find. */
+  /* STORE_GUESSES: find() in two steps, so that other work can overlap the cache misses.
+   * guess() sets ref[i] from the hash alone, nearly always correctly, or to STORE_NONE.
+   * confirm() completes the lookup. Nothing may be put or removed in between. */
   void (*guess)(struct store_work *, struct rows *, uint32_t from, uint32_t to);
   void (*confirm)(struct store_work *, struct rows *, uint32_t from, uint32_t to);
 
-  /* STORE_REBUILDS: all states before this ref are closed, and the others will be asked for by
-   * get() one after the other. Called more than once, and for the first time before any is
-   * stored, by orders of which this is true. */
+  /* STORE_REBUILDS: declares that all states before `ref` are closed, and that get() will be
+   * called for the others in order. An order that works this way calls it before the first
+   * state is stored, and repeatedly afterwards. */
   void (*shed)(struct store_work *, uint64_t ref);
 
-  /* STORE_GETS: the state of a ref, into a row of the shape's stride; its length, or 0 if
-   * it was removed and the ref not given out again. */
+  /* STORE_GETS: writes the state of a ref to a row of the shape's stride. Returns its length,
+   * or 0 if it was removed and the ref has not been reused. */
   uint32_t (*get)(struct store_work *, uint64_t ref, uint8_t *row);
-  /* STORE_REMOVES: forgets a state; `hash` is the finished hash it was put with. Its ref is out
-   * of use: one of STORE_IDS is never given out again (unless the config says so), a mere
-   * handle may be, for the same state when it comes back or, later, for another. False, and it
-   * stays, if memory ran out or there is no such state. */
+  /* STORE_REMOVES: removes a state; `hash` is the finished hash that it was put with. With
+   * STORE_IDS its ref is never reused unless store_config.recycles is set. A mere handle may be
+   * reused, for the same state or later for another. False, and nothing changes, if memory ran
+   * out or there is no such state. */
   bool (*remove)(struct store_work *, uint64_t ref, uint64_t hash);
 
   /* STORE_KEEPS_BITS; 0 for a new state. */
   uint64_t (*bits)(const struct store_work *, uint64_t ref);
   void (*set_bits)(struct store_work *, uint64_t ref, uint64_t bits);
 
-  /* STORE_DRAINS: all states, one after the other, so that they can go to another store;
-   * nothing is changed. Those from *cursor on, which is 0 at first and goes on: at most as many
-   * as `rows` has room for (STORE_DRAIN at least), in the order of their refs where they are
-   * STORE_IDS; how many, 0: none is left. What belongs to state i is in row i, its edge's
-   * length, ref[i] and bits[i]; a kind that keeps no states sets hash[i] alone, to the bits
-   * that it kept. */
+  /* STORE_DRAINS: iterates over all states, for a migration, without changing the store.
+   * *cursor starts at 0 and is advanced. Fills at most the capacity of `rows`, which must be at
+   * least STORE_DRAIN, and returns the count, or 0 at the end. With STORE_IDS the refs ascend.
+   * State i is described by row i, its edge's length, ref[i] and bits[i]; a kind that keeps
+   * only hashes sets just hash[i], to the bits that it kept. */
   uint32_t (*each)(struct store_work *, uint64_t *cursor, struct rows *, uint64_t *bits);
-  /* Gives up for good the n states that each() has just handed out, up to this cursor, and
-   * their memory bit by bit; with 0 and 0 only what is not needed for each(). After that there
-   * is nothing but each() from there on, this, usage and close. */
+  /* Discards the n states that each() has just returned, up to this cursor, and gradually frees
+   * their memory. With 0 and 0 it frees only what each() does not need. Afterwards only each()
+   * from this cursor, release(), usage() and close() may be called. */
   void (*release)(struct store_work *, uint64_t cursor, uint32_t n);
 
-  /* STORE_LISTS: the refs from *cursor on, which is 0 at first, in an order unrelated to their
-   * values. Returns how many, at most STORE_DRAIN; 0: none is left. release() takes these
-   * cursors too, and get() still works after it unless states were ever removed. */
+  /* STORE_LISTS: iterates over the refs, in an order unrelated to their values. *cursor starts
+   * at 0. Returns the count, at most STORE_DRAIN, or 0 at the end. release() accepts these
+   * cursors too, and get() still works after it unless a state was ever removed. */
   uint32_t (*list)(const struct store_work *, uint64_t *cursor, uint64_t *ref);
 
-  /* STORE_SAVES: writes all that the store knows, when no worker is at work; and reads it into
-   * one that was just opened with the same config. Then refs, ids, bits, answers and figures
-   * are those that the saved store would give. Tables are copied as they are, through the
-   * sink's buffer. load is false if memory ran out or the sink refused; the store can only be
-   * closed then. */
+  /* STORE_SAVES: save() writes the whole store, while no worker is using it. load() reads it
+   * into a store that was just opened with the same config, which then has the same refs, bits,
+   * answers and statistics. Tables are copied verbatim, through the sink's buffer. load()
+   * returns false if memory ran out or the file was refused; the store can then only be
+   * closed. */
   void (*save)(const struct store *, struct sink *);
   bool (*load)(struct store *, struct sink *);
 };
 
-/* Every kind, ended by NULL; the first is the default. */
+/* All kinds, terminated by NULL; the first is the default. */
 extern const struct store_kind *const store_kinds[];
 
-/* The first function of a kind that is missing, or is there undeclared; NULL: none. */
+/* The name of the first function that a kind lacks, or has without declaring its trait; NULL if
+ * there is none. */
 const char *store_broken(const struct store_kind *);
 
-/* For tests, only some low bits of each hash are used: which; 0: all. Tables go by the high
- * bits, so a hash that is cut is spread again. */
+/* The mask for store_hash(), or 0 if hashes are used whole. Tests shorten hashes to force
+ * collisions. Tables are indexed by the high bits, so store_hash() spreads a shortened hash out
+ * again. */
 static inline uint64_t store_hash_mask(const struct store_config *config) {
   return config->hash_bits > 0 && config->hash_bits < 64
              ? UINT64_MAX >> (64 - config->hash_bits)
@@ -229,14 +237,14 @@ static inline uint64_t store_hash(uint64_t mask, uint64_t hash) {
   return hash;
 }
 
-/* Bits set per state in a table of bits when the number of states is unknown. */
+/* Bits that bitstate hashing sets per state when the number of states is unknown. */
 #define STORE_DEFAULT_BITS 3u
 
-/* How many bits to set for each of that many states in a table of bits so that fewest states
- * are missed: ln 2 times the bits there are for each (Bloom 1970), but 1 to 64. */
+/* The number of bits per state that minimises omissions in a bit table: ln 2 * table_bits /
+ * states (Bloom 1970), clamped to 1 to 64. */
 uint32_t store_best_bits(uint64_t table_bits, uint64_t states);
 
-/* The next states, and they are given up: each() and release(). */
+/* Takes the next states out of a store: each() followed by release(). */
 static inline uint32_t store_drain(const struct store_kind *kind, struct store_work *work,
                                    uint64_t *cursor, struct rows *rows, uint64_t *bits) {
   uint32_t n = kind->each(work, cursor, rows, bits);
@@ -244,12 +252,13 @@ static inline uint32_t store_drain(const struct store_kind *kind, struct store_w
   return n;
 }
 
-/* The kind that a name, or a name with ":" or "," and more, means; NULL: no such kind. */
+/* The kind with this name, which may be followed by ":" or "," and options; NULL if none. */
 const struct store_kind *store_by_name(const char *name);
 /* The position in store_kinds of the kind with this one's name; 0 if there is none. */
 uint32_t store_position(const struct store_kind *);
 
-/* Whether rows->met is done with this row, though memory ran out for one before it. */
+/* Whether rows->on_match has already dealt with row i, in a put() that then ran out of memory
+ * at an earlier row. */
 static inline bool store_was_met(const struct rows *rows, uint32_t i) {
   return i < rows->met.told && rows->answer[i] == STORE_OLD && rows->ref[i] == STORE_NONE;
 }

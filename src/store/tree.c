@@ -1,23 +1,23 @@
-/* tree.c - recursive indexing: a state is a pair of numbers of parts, and so on.
+/* tree.c - tree compression: a state is a pair of numbers, each of which stands for a pair, and
+ * so on down to the leaves.
  *
- * After Laarman, van de Pol, Weber, "Parallel recursive state compression for free"
- * (SPIN 2011), with the root table in the manner of Cleary (cleary.h). Two balanced
- * trees are built over the two halves of the packed state (parts.h); a state is the pair of
- * numbers at their tops, and only these pairs are kept per state. Parts are seen
- * again and again, so their tables stay small. A state of less than 64 bits is its
- * own pair, of its lower and its upper half.
+ * This follows Laarman, van de Pol, Weber, "Parallel recursive state compression for free"
+ * (SPIN 2011), with a Cleary table at the root (cleary/cleary.h). A balanced tree is built over
+ * each half of the packed state (parts/parts.h). Only the pair of numbers at their tops is
+ * stored per state. Parts recur, so their tables stay small. A state of less than 64 bits needs
+ * no trees: its lower and upper half are the pair.
  *
- * Differences to the paper, all for memory. A table per place instead of one for
- * all: numbers count only what is seen there, so they are short, and the pairs of the
- * root are as short as the product allows. Leaves of 64 bits, cut where slots or
- * better components end, of the packed state instead of 32-bit words of the plain one:
- * half as many levels, and less than half as many bits in them. Tables grow.
+ * The differences from the paper all save memory. Each tree position has its own table, so
+ * numbers count only the values seen there and the root pairs are as short as possible. Leaves
+ * are up to 64 bits of the packed state, cut at component or at least slot boundaries, instead
+ * of 32-bit words of the unpacked one; that gives half as many leaves, and less than half as
+ * many bits. Tables grow on demand.
  *
- * The handle of a state is its pair: two numbers of 32 bits, which do not change while
- * entries of the root table move.
+ * A state's handle is its pair of 32-bit numbers, which stays valid when entries of the root
+ * table move.
  *
- * Removing a state takes its pair out. Parts that no state needs any more go once as
- * many states were removed as are left, or when memory runs out.
+ * Removing a state removes only its pair. Unused parts are collected by mark and sweep when as
+ * many states have been removed as are left, or when memory runs out.
  */
 #include "store/cleary/cleary.h"
 #include "store/parts/parts.h"
@@ -25,24 +25,24 @@
 
 #include "base/bits.h"
 
-#define TREE_LEAST_SWEEP 4096u /* states removed before it pays to look for parts */
-/* Where memory is exhausted, one of that many states must be removed before it pays. */
+#define TREE_LEAST_SWEEP 4096u /* removals before a sweep pays off */
+/* When memory runs out, sweep only if at least this fraction of the states was removed. */
 #define TREE_WORTH       16u
 
 struct store {
   struct budget *budget;
   struct parts parts;
   struct cleary root;
-  bool whole;           /* states are their own pairs */
-  uint32_t low_bits[2]; /* of each half of a pair, in the root's order */
+  bool whole;           /* states have less than 64 bits and are their own pairs */
+  uint32_t low_bits[2]; /* bits of each number of a pair that go into the key's order */
   uint32_t order_mask;
   bool removes;        /* some state was ever removed */
-  bool draining;       /* states are being taken out, for good */
-  uint64_t removed;    /* since the parts were swept */
-  uint64_t work_bytes; /* of all workers, without what the parts count */
+  bool draining;       /* release() has been called */
+  uint64_t removed;    /* states removed since the last sweep */
+  uint64_t work_bytes; /* of all workers, except what the parts count */
 };
 
-/* A worker's own. */
+/* Per-worker data. */
 struct own {
   struct store_work base;
   struct parts_work parts;
@@ -52,8 +52,8 @@ static inline struct own *own_of(struct store_work *work) {
   return (struct own *)(void *)work;
 }
 
-/* A bijection of 32-bit numbers: two rounds of multiplying and shifting, which can
- * be undone step by step. Where fewer bits are wanted only a multiplication. */
+/* An invertible hash of the bits in `mask`: two rounds of multiplying and shifting for 32 bits,
+ * and a single multiplication for fewer. */
 static uint32_t scramble(uint32_t x, uint32_t mask) {
   if (mask != UINT32_MAX)
     return x * 0x9E3779B1u & mask;
@@ -70,7 +70,7 @@ static uint32_t unscramble(uint32_t x, uint32_t mask) {
   return x ^ x >> 16;
 }
 
-/* What the high parts add to the order. */
+/* A hash of the high bits of both numbers, to be XORed into the order. */
 static uint32_t stir(uint32_t a, uint32_t b, uint32_t mask) {
   uint64_t sum = (a * UINT64_C(0xD6E8FEB86659FD93)) ^ (b * UINT64_C(0xA0761D6478BD642F));
   sum ^= sum >> 32;
@@ -78,6 +78,8 @@ static uint32_t stir(uint32_t a, uint32_t b, uint32_t mask) {
   return (uint32_t)(sum >> 32) & mask;
 }
 
+/* Turns a pair into a key of the root table. The order hashes the low bits of both numbers, and
+ * a and b are their high bits. ref_of() is the inverse. */
 static inline struct cleary_key key_of(const struct store *s, uint64_t ref) {
   uint32_t left = (uint32_t)ref, right = (uint32_t)(ref >> 32);
   uint32_t low = (left & ((1u << s->low_bits[0]) - 1)) | (right & ((1u << s->low_bits[1]) - 1))
@@ -150,7 +152,8 @@ static inline uint64_t halves(const struct store *s, uint64_t key) {
   return (key & ((UINT64_C(1) << half) - 1)) | key >> half << 32;
 }
 
-/* The pairs of rows [from, from + n). Returns n, or the rows done before memory ran out. */
+/* Computes the pairs of rows [from, from + n). Returns n, or the number of rows done before
+ * memory ran out. */
 static uint32_t pair_rows(struct own *own, const struct ts_batch *batch, uint32_t from,
                           uint32_t n, bool add, uint64_t *ref) {
   struct parts_work *p = &own->parts;
@@ -166,15 +169,14 @@ static uint32_t pair_rows(struct own *own, const struct ts_batch *batch, uint32_
   return done;
 }
 
-/* A part that is not there has the number NODES_NONE, which no part has. */
+/* Whether both halves have numbers. An unknown part yields NODES_NONE. */
 static inline bool is_whole(uint64_t ref) {
   return (uint32_t)ref != NODES_NONE && ref >> 32 != NODES_NONE;
 }
 
 static bool sweep_parts(struct own *own);
 
-/* Rows from this one on, that are about to be put, are looked up, and it is told which are
- * there. */
+/* Looks up n rows that are about to be put, and calls the match hook. */
 static void meet(const struct store *s, struct rows *rows, uint32_t from, uint32_t n,
                  const struct cleary_key *key) {
   for (uint32_t i = 0; i < n; i++)
@@ -182,7 +184,7 @@ static void meet(const struct store *s, struct rows *rows, uint32_t from, uint32
   rows_hear(rows, from, from + n);
 }
 
-/* Puts up to a batch of rows; returns how many. */
+/* Puts up to PARTS_BATCH rows. Returns n, or the number done before memory ran out. */
 static uint32_t put_some(struct own *own, struct rows *rows, uint32_t from, uint32_t n) {
   struct store *s = own->base.store;
   struct cleary_key key[PARTS_BATCH];
@@ -215,7 +217,7 @@ static uint32_t tree_put(struct store_work *work, struct rows *rows, uint32_t fr
     if (s->removed > s->root.entries + TREE_LEAST_SWEEP)
       sweep_parts(own);
     uint32_t n = to - from < PARTS_BATCH ? to - from : PARTS_BATCH;
-    if (from < rows->met.told) /* again, after a sweep: nobody may hear of a row twice */
+    if (from < rows->met.told) /* a retry: the hook must not see a row twice */
       n = 1;
     uint32_t done = store_was_met(rows, from) ? 1 : put_some(own, rows, from, n);
     from += done;
@@ -245,20 +247,22 @@ static void tree_find(struct store_work *work, struct rows *rows, uint32_t from,
   }
 }
 
-/* Where a state is does not follow from its hash. */
+/* This store does not use the hashes. */
 static void tree_prefetch(const struct store_work *work, const uint64_t *hash, uint32_t n) {
   (void)work;
   (void)hash;
   (void)n;
 }
 
+/* Loads the two numbers of a pair into parts_work.down. */
 static void descend_from(const struct own *own, uint64_t ref) {
   const struct parts_work *p = &own->parts;
   p->down[p->parts->top[0]] = (uint32_t)ref;
   p->down[p->parts->top[1]] = (uint32_t)(ref >> 32);
 }
 
-/* Puts the leaves of a handle's state together in the parts' room; false: it has none. */
+/* Collects the leaves of a state in parts_work.leaf. False if one of its parts does not
+ * exist. */
 static bool assemble(const struct own *own, uint64_t ref) {
   const struct store *s = own->base.store;
   if (s->whole) {
@@ -296,11 +300,11 @@ static void tree_set_bits(struct store_work *work, uint64_t ref, uint64_t bits) 
   cleary_set_extra(&s->root, key_of(s, ref), bits);
 }
 
-/* A walk over all roots. */
+/* The context for visiting all entries of the root table. */
 struct walk {
   const struct own *own;
-  struct parts_marks *marks; /* of a sweep */
-  uint8_t *room;             /* of a check */
+  struct parts_marks *marks; /* for a sweep */
+  uint8_t *room;             /* for a check */
   const char *broken;
 };
 
@@ -316,8 +320,8 @@ static void mark_roots(void *context, struct parts_marks *marks) {
   cleary_each(&walk.own->base.store->root, mark_root, &walk);
 }
 
-/* Frees parts that no state has. False if there is no memory for it, or if the root
- * table has lost a state, whose handle may still be asked for: its parts stay. */
+/* Frees the parts that no state uses. False if there is no memory for that, or if the root
+ * table has lost a state: get() may still be called with its handle, so its parts must stay. */
 static bool sweep_parts(struct own *own) {
   struct store *s = own->base.store;
   s->removed = 0;
