@@ -12,7 +12,7 @@
 enum {
   COPY_PASSES = 64,
   COPY_SAMPLE = 16 * COPY_PASSES, /* refs from which the ranges are chosen */
-  COPY_LOOK = 1 << 10             /* lists between two looks at the clock */
+  COPY_LOOK = 1 << 10             /* calls of list() between two polls of the clock */
 };
 
 bool search_must_copy(const struct search *s, const struct store_kind *kind) {
@@ -67,7 +67,8 @@ static bool tell_rows(struct search *s, uint32_t n) {
   return true;
 }
 
-/* Hands over the states whose refs are in [first, last]. */
+/* Passes the states whose refs are in [first, last] to the target. False if memory ran out or
+ * the search was stopped. */
 static bool pass_range(struct search *s, const struct target *to, uint64_t first,
                        uint64_t last) {
   struct rows *rows = &s->moving.rows;

@@ -1,14 +1,18 @@
-/* curve.c - what was seen of a store's growth is extended.
+/* curve.c - extrapolates the measured growth of a store, by one of three methods.
  *
- * An index that the store foresees is known. What else such a store has grows by nearly as much
- * for each state: how much more each doubling brought than the one before is extended. An index
- * with an entry for each state that is not foreseen gets entries that are a little shorter
- * (cleary.h): of what the steps show of that half is believed; what grows beside it more slowly
- * (parts that are seen again) goes on as the power of the number of states that it was over the
- * last two doublings. So does all of a store without such an index, the nodes of an automaton.
+ * If the store can predict the size of its index, that is used. Its other memory grows by
+ * nearly the same amount per state, so the ratio between the increments of successive doublings
+ * is extrapolated.
  *
- * How far off each way is was measured on 35 models (docs/benchmarks/stores.md): for each
- * doubling that was not seen nine in ten are within the factors below.
+ * An index that cannot be predicted has entries that get slightly shorter
+ * (store/cleary/cleary.h). It is extrapolated with an exponent halfway between the measured one
+ * and 1. The rest of such a store, the tables of recurring parts, grows more slowly, and
+ * follows the power law of the last two doublings.
+ *
+ * A store without an index, the automaton, follows that power law as a whole.
+ *
+ * The error of each method was measured on 35 models (docs/benchmarks/stores.md). Nine in ten
+ * estimates are within the factors below per unmeasured doubling.
  */
 #include "search/move/curve.h"
 
@@ -17,13 +21,12 @@
 #include <math.h>
 
 enum {
-  CURVE_LEAST = 64, /* states at the first look */
-  CURVE_LOOKS = 4,  /* fewer say too little */
-  CURVE_BACK = 2    /* doublings of which a power is taken */
+  CURVE_LEAST = 64, /* the fewest states at the first measurement */
+  CURVE_LOOKS = 4,  /* the fewest measurements for an estimate */
+  CURVE_BACK = 2    /* doublings over which an exponent is measured */
 };
 
-/* Whatever grows with at least this power of the number of states is taken to be in proportion
- * to it. */
+/* Growth with at least this exponent counts as linear. */
 static const double CURVE_LINEAR = 0.9;
 static const double CURVE_FORESEEN = 1.05, CURVE_INDEX = 1.12, CURVE_OTHER = 1.25;
 
@@ -53,20 +56,21 @@ uint64_t curve_seen(const struct curve *c) {
   return c->looks < CURVE_LOOKS ? 0 : c->states >> c->last;
 }
 
-/* The power of the number of states as which bytes grew of late; 0: they did not. */
+/* The exponent of growth over the last doublings, or 0 if there was none. Here and below,
+ * late[k] is the size k doublings before the latest measurement. */
 static double power_of(const double *late, uint32_t doublings) {
   return late[doublings] > 0 && late[0] > late[doublings]
              ? log2(late[0] / late[doublings]) / doublings
              : 0;
 }
 
-/* Bytes that grow as the power that they did. */
+/* Extrapolates by a power law. An exponent of at least `linear` counts as 1. */
 static double extend_power(const double *late, double least, uint32_t octaves) {
   const double power = power_of(late, CURVE_BACK);
   return late[0] * exp2((power >= least ? 1 : power) * octaves);
 }
 
-/* Bytes of which each doubling brings so many times more as it did of late, at most twice. */
+/* Extrapolates the increments per doubling by their recent ratio, which is limited to 2. */
 static double extend_steps(const double *late, uint32_t octaves) {
   const double step[CURVE_BACK + 1] = {late[0] - late[1], late[1] - late[2], late[2] - late[3]};
   const double times = exp2(fmin(power_of(step, CURVE_BACK), 1));

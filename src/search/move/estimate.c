@@ -1,9 +1,8 @@
-/* estimate.c - which store the states should move to, and what is known of each.
+/* estimate.c - estimates the size of each store during a search, and picks the next one.
  *
- * For a move the first states found are put into an empty store of each kind, and its growth is
- * extended to all of them (curve.h). When memory has run out, pilots search for them again
- * (pilot.c). docs/benchmarks/stores.md compares estimates with what stores took;
- * bench/estimates.py does that.
+ * The first stored states are put into an empty store of each kind, and its growth is
+ * extrapolated to all states (curve.h). docs/benchmarks/stores.md compares the estimates with
+ * real sizes, as measured by bench/estimates.py.
  */
 #include "search/move/estimate.h"
 #include "search/engine.h"
@@ -11,26 +10,26 @@
 #include "search/rules.h"
 
 enum {
-  ESTIMATE_MOST = 1 << 18, /* states that are tried */
-  ESTIMATE_MOVE = 1 << 14, /* for fewer that move there is no estimate */
+  ESTIMATE_MOST = 1 << 18, /* the most states that are put into a trial store */
+  ESTIMATE_MOVE = 1 << 14, /* with fewer stored states there is no estimate */
   ESTIMATE_ROWS = 64,
-  ESTIMATE_TRY = 2 /* of the memory left that part is for a store that is tried */
+  ESTIMATE_TRY = 2 /* a trial store may take this fraction of the free memory */
 };
 
-/* A store is worth moving to if it takes at most this share of the present one, or this of the
- * usual next one: the automaton takes two to three times as long as a tree, and open states are
- * kept whole beside it. The usual one is faster, so it goes first if it takes at most that
- * share of the present one. */
+/* The usual next store is chosen if it takes at most ESTIMATE_PLENTY of the current one.
+ * Another store must take less than ESTIMATE_USUAL of the usual one, because the automaton is
+ * two to three times slower than the tree and needs the open states kept in full. If there is
+ * no usual one, it must take less than ESTIMATE_CLEARLY of the current store. */
 static const double ESTIMATE_CLEARLY = 0.85, ESTIMATE_USUAL = 0.6, ESTIMATE_PLENTY = 0.5;
 
 struct estimate {
   struct search *search;
   struct rows rows;
-  uint64_t states; /* for that many */
-  uint32_t n;      /* as these first ones show */
+  uint64_t states; /* the number of states to estimate for */
+  uint32_t n;      /* the number that are tried */
 };
 
-/* Rows of states [from, to). */
+/* Reads states [from, to) from the current store into the rows. */
 static void get_rows(struct estimate *e, uint64_t from, uint64_t to) {
   struct search *s = e->search;
   struct rows *rows = &e->rows;
@@ -43,7 +42,7 @@ static void get_rows(struct estimate *e, uint64_t from, uint64_t to) {
   }
 }
 
-/* Puts states [from, to); false if memory ran out. */
+/* Puts states [from, to) into the trial store. False if memory ran out. */
 static bool put_states(struct estimate *e, const struct store_kind *kind,
                        struct store_work *work, uint32_t from, uint32_t to) {
   while (from < to) {
@@ -56,7 +55,8 @@ static bool put_states(struct estimate *e, const struct store_kind *kind,
   return true;
 }
 
-/* False: there was no memory. */
+/* Records the growth of a trial store in `curve`. False if memory ran out or there were too few
+ * measurements. */
 static bool try_store(struct estimate *e, const struct store_kind *kind, struct curve *curve) {
   struct store_config config = {0};
   struct store *store;
@@ -89,13 +89,13 @@ void search_add_estimate(struct search_result *result, const struct store_kind *
                                                   end.most / states, curve_seen(curve)};
 }
 
-/* Whether a kind can list its states, and soon. */
+/* Whether a kind can return its states in discovery order, and cheaply. */
 static bool lists(const struct store_kind *kind) {
   const unsigned needs = STORE_IDS | STORE_GETS;
   return (kind->has & needs) == needs && !(kind->has & STORE_REBUILDS);
 }
 
-/* As at most `most` of the states show. */
+/* Estimates each store from at most `max` states. */
 static void estimate(struct search *s, uint64_t most) {
   struct estimate e = {.search = s, .states = s->worker->figures.stored};
   struct curve curve;

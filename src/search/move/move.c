@@ -1,23 +1,24 @@
-/* move.c - when memory is short the states move to a smaller store, and the search goes on.
+/* move.c - migrates the states to a smaller store when memory is short, so the search can
+ * continue.
  *
  * The fastest store comes first: `full`, then `tree`, which is also exact and usually takes a
- * sixth. After that come the lossy stores if the user allows them, or else `automaton`. Where
- * `tree` is estimated to save little, a smaller exact store takes its place (estimate.h). The
- * old store first frees what only lookups need (the index of `full`, which is larger than all
- * of `tree`), then frees its states as it hands them out, so a migration needs no memory of its
- * own. The exception is the migration from `tree` to an exact store (copy.c). The rows for a
- * migration are allocated when the search begins.
+ * sixth of the memory. After that come the lossy stores if the user allows them, or else
+ * `automaton`. If `tree` is estimated to save little, a smaller exact store replaces it
+ * (estimate.h). The old store first frees what only lookups need (the index of `full`, which is
+ * larger than all of `tree`), then frees its states as it hands them out, so a migration needs
+ * no memory of its own. The exception is the migration from `tree` to an exact store (copy.c).
+ * The rows for a migration are allocated when the search begins.
  *
- * Where cycles are looked for states only go to stores with which the search could have begun.
- * Its engine hears of each (engine.h), and rewrites the names that it keeps.
+ * A cycle search migrates only to stores with which it could have started. Its engine is
+ * notified of each state (engine.h) and rewrites the refs that it holds.
  *
- * What does not change: the numbers of states in the order in which they were reached, by which
- * parents are kept and levels counted. What does: the refs that open states are waiting
- * under. Orders rewrite these (frontier.h), and here those of rows in hand are asked for anew.
+ * State numbers, the ranks in discovery order by which parents are kept and levels counted, do
+ * not change. Refs do. The frontier rewrites those of the open states (frontier.h), and the
+ * rows of the current batch are looked up again here.
  *
- * A migration starts when memory is nearly out (trigger.c), or when the store, the stack or the
- * list of parents finds none. One that is cut short, by memory or a time limit, has lost
- * states: the search then ends and says so.
+ * A migration starts when memory is nearly exhausted (trigger.c), or when an allocation for the
+ * store, the stack or the parent links fails. If memory or a time limit cuts it short, states
+ * are lost; the search then ends and reports that.
  */
 #include "search/move/estimate.h"
 #include "search/tree/tree.h"
@@ -28,11 +29,12 @@
 
 enum {
   MOVE_ROWS = 2 * STORE_DRAIN,
-  MOVE_SHARE = 256,   /* the states between two looks at memory take this fraction of it, */
-  MOVE_STEP = 4096,   /* and are at most this many */
-  MOVE_LOOK = 1 << 14 /* states between two looks at the clock */
+  MOVE_SHARE = 256,   /* the states between two memory polls take at most this fraction, */
+  MOVE_STEP = 4096,   /* and number at most this many */
+  MOVE_LOOK = 1 << 14 /* migrated states between two polls of the clock */
 };
 
+/* A possible migration. In the table, earlier routes are preferred. */
 struct road {
   const char *from, *to;
   bool exact;
@@ -44,7 +46,7 @@ static const struct road roads[] = {{"full", "tree", true},
                                     {"tree", "automaton", true},
                                     {"compact", "bitline", false}};
 
-/* A copy is made only for lack of memory. */
+/* Whether the search can migrate to this kind. Forced migrations (--move-after) never copy. */
 static bool can_follow(const struct search *s, const struct store_kind *kind) {
   return search_suits(s, kind) &&
          (!search_must_copy(s, kind) || s->options->store.move_after == 0);
@@ -111,6 +113,7 @@ void search_close_moving(struct search *s) {
     budget_unmap(s->budget, BUDGET_OTHER, s->moving.rows.hash, s->moving.bytes);
 }
 
+/* Notifies the engine that the state of row i has a new ref. False if memory ran out. */
 static bool tell_engine(struct search *s, uint32_t i) {
   const struct search_moving *cargo = &s->moving;
   const struct engine_moved state = {cargo->old_ref[i], cargo->rows.ref[i], cargo->bits[i],
@@ -120,7 +123,8 @@ static bool tell_engine(struct search *s, uint32_t i) {
   return engine->moved == NULL || engine->moved(s->worker, &state);
 }
 
-/* Puts what is in hand into the store `to`; false: memory ran out. */
+/* Puts the drained rows into the store `to`, and notifies the frontier and the engine of their
+ * new refs. False if memory ran out. */
 static bool unload(struct search *s, const struct store_kind *kind, struct store_work *to) {
   struct search_moving *cargo = &s->moving;
   struct rows *rows = &cargo->rows;
@@ -139,7 +143,7 @@ static bool unload(struct search *s, const struct store_kind *kind, struct store
   return true;
 }
 
-/* The marks of the queue proviso go from its own table into the new store. */
+/* Turns the queue proviso's own table into marks that the new store keeps as opaque bits. */
 static void mark_cargo(struct search *s, uint32_t n) {
   const struct worker *w = s->worker;
   const uint64_t first_open = w->order->first_open(w->frontier);
@@ -147,6 +151,7 @@ static void mark_cargo(struct search *s, uint32_t n) {
     s->moving.bits[i] = onward_mark(&w->reducer.onward, s->moving.rows.ref[i], first_open);
 }
 
+/* Drains all states into the store `to`. False if a limit cut that short. */
 static bool carry(struct search *s, const struct store_kind *kind, struct store_work *to) {
   struct search_moving *cargo = &s->moving;
   bool keeps_states = (s->store_kind->has & STORE_GETS) != 0;
@@ -174,6 +179,7 @@ static bool carry(struct search *s, const struct store_kind *kind, struct store_
   return true;
 }
 
+/* Frees what the old store needs only for lookups, and opens the new store. */
 static bool open_target(struct search *s, const struct store_kind *kind, struct store **target,
                         struct store_work **work) {
   struct store_usage usage;
@@ -199,7 +205,7 @@ void search_ask_anew(struct search *s, struct rows *rows, uint32_t from, uint32_
   }
 }
 
-/* The new store takes the place of the old one, and of what that may have missed. */
+/* Closes the old store and installs the new one, carrying over the expected omissions. */
 static void replace(struct search *s, const struct store_kind *kind, struct store *to,
                     struct store_work *work) {
   struct store_usage before, after;
@@ -221,7 +227,8 @@ static void replace(struct search *s, const struct store_kind *kind, struct stor
       (struct search_move){kind, s->worker->figures.stored, clock_now() - s->began};
 }
 
-/* Whether what open states will take leaves a gain, and there is room for it now. */
+/* Whether the memory that the frontier needs for this kind is available, and small enough to
+ * leave a gain. */
 static bool pays(struct search *s, const struct store_kind *kind) {
   struct store_usage usage;
   uint64_t needs = s->worker->order->move_needs(s->worker->frontier, kind);
@@ -266,8 +273,8 @@ static bool frontier_fits(const struct search *s, const struct store_kind *kind,
   return s->worker->order->move_needs(s->worker->frontier, kind) < usage.index_bytes + spare;
 }
 
-/* Builds the new store beside the old one, which stays in use if that fails. Then the old index
- * makes room for the frontier. */
+/* Builds the new store beside the old one, which stays in use if that fails. Freeing the old
+ * index then provides the memory for the frontier. */
 static bool copy(struct search *s, const struct store_kind *kind) {
   struct worker *w = s->worker;
   const struct store_config old_config = s->store_config, config = {0};

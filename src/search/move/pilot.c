@@ -1,8 +1,9 @@
-/* pilot.c - what the states would take in other stores, found out by searching for them again.
+/* pilot.c - after a search has run out of memory, estimates what other stores would need.
  *
- * A pilot is the same search with another store, up to as many states as there were, or to a
- * half of them, a quarter, and so on, if these are more than a million or it takes too long.
- * All pilots together take some seconds, where the search before them has filled the memory.
+ * A pilot repeats the search with another store, up to the same number of states. That number
+ * is halved until it is at most about a million, and a pilot that runs out of time is
+ * extrapolated from its last measurement. All pilots share a few seconds, which is little after
+ * a search that filled the memory.
  */
 #include "search/move/curve.h"
 #include "search/move/estimate.h"
@@ -11,8 +12,8 @@
 #include "base/guard.h"
 
 enum {
-  PILOT_MOST = 1 << 20, /* states that are searched for */
-  PILOT_LEAST = 512     /* for fewer there is no estimate */
+  PILOT_MOST = 1 << 20, /* the most states that a pilot visits */
+  PILOT_LEAST = 512     /* with fewer states there is no estimate */
 };
 
 static const double PILOT_SECONDS = 3; /* of all pilots together */
@@ -40,7 +41,7 @@ static void try_kind(const struct ts *ts, const struct search_options *options,
   pilot.store.kind = kind;
   while (pilot.limit.states > PILOT_MOST)
     pilot.limit.states /= 2;
-  budget_trim(); /* what the one before has given back */
+  budget_trim(); /* release what the previous search freed */
   search_run_once(ts, &pilot, budget, &found);
   search_result_free(&found);
 }
@@ -51,8 +52,8 @@ static double pilot_seconds(const struct search_options *options, double began) 
   return options->limit.seconds > 0 && left < PILOT_SECONDS ? left : PILOT_SECONDS;
 }
 
-/* After a search that ended for want of memory, and was closed: fills result->estimate with
- * what each store that grows would take for the states that it found. Else does nothing. */
+/* If the search, which is now closed, ran out of memory: fills result->estimate with what each
+ * growing store would take for the states that it found. */
 static void send_pilots(const struct ts *ts, const struct search_options *options, double began,
                         struct search_result *result) {
   const struct search_figures *f = &result->figures;
@@ -69,7 +70,7 @@ static void send_pilots(const struct ts *ts, const struct search_options *option
   for (uint32_t i = 0; store_kinds[i] != NULL && !guard_is_to_stop(); i++) {
     const double seconds = end - clock_now();
     struct curve curve;
-    if (seconds <= 0) /* which would be no limit */
+    if (seconds <= 0) /* 0 would mean no limit */
       break;
     if (store_kinds[i]->sized || result->n_estimates == SEARCH_MOST_ESTIMATES)
       continue;

@@ -1,12 +1,12 @@
-/* sample.c - opening a store, with some states of the model to fit itself to.
+/* sample.c - opens a store, with a sample of states if it adapts its layout to the model.
  *
- * For stores that fit themselves to what varies, as many states as the kind of store asks for,
- * fewer where they are long or memory is short: the first ones in breadth-first order and, of
- * a large sample, in the second half those of a random walk. The first states of a model with
- * thousands of levels show little of what varies later; those of a walk alone, too few of what
- * is possible together. The walk goes on from a state of the sample when it comes to an end or
- * finds nothing new, and only every fourth of its states is taken, for neighbours are alike.
- * States of a sample are forgotten again, and the search reaches them anew.
+ * The sample has as many states as the kind asks for, or fewer if they are long or memory is
+ * short. It starts with the first states in breadth-first order; the second half of a large
+ * sample comes from a random walk. The first states of a model with thousands of levels show
+ * little of what varies later, and a walk alone shows too few of the values that can occur
+ * together. The walk restarts from a sampled state when it is stuck or finds nothing new. Only
+ * every fourth of its states is taken, since consecutive ones are similar. The sample is
+ * discarded afterwards, and the search finds these states again.
  */
 #include "search/core.h"
 
@@ -15,22 +15,22 @@
 #include <string.h>
 
 enum {
-  SAMPLE_LEAST = 512,     /* states, however long */
-  SAMPLE_BYTES = 4 << 20, /* of the others */
+  SAMPLE_LEAST = 512,     /* states, however long they are */
+  SAMPLE_BYTES = 4 << 20, /* limit on the size of a larger sample */
   SAMPLE_BATCH = 16,
-  SAMPLE_SLOTS = 4, /* of the table for each state */
-  SAMPLE_WALK = 2,  /* rows of a walk: the state, and its successor */
-  SAMPLE_EVERY = 4, /* state of a walk is taken */
-  SAMPLE_DULL = 16  /* taken ones that were old, and it goes on elsewhere */
+  SAMPLE_SLOTS = 4, /* slots of the hash set per state */
+  SAMPLE_WALK = 2,  /* rows for the walk: a state and its successor */
+  SAMPLE_EVERY = 4, /* one in this many states of the walk is taken */
+  SAMPLE_DULL = 16  /* the walk restarts after more duplicates in a row */
 };
 
 struct sample {
   struct search *search;
   struct ts_batch *rows;
   struct ts_batch fired;
-  uint64_t *seen; /* open table of hashes, 0: free */
-  uint64_t mask;  /* of its places */
-  uint32_t most;  /* rows, for now */
+  uint64_t *seen; /* open-addressing set of hashes; 0: free */
+  uint64_t mask;  /* its slots minus 1 */
+  uint32_t most;  /* the number of rows at which the current phase ends */
   uint64_t random;
 };
 
@@ -40,7 +40,8 @@ static size_t bytes_for(const struct search *s, uint32_t rows) {
          rows * SAMPLE_SLOTS * sizeof(uint64_t);
 }
 
-/* Room for that many states, a power of two, or for fewer. */
+/* Allocates a sample of `max` states, a power of two, or a smaller one. False if memory ran
+ * out. */
 static bool open_rows(struct search *s, struct ts_batch *rows, uint32_t most, size_t *bytes) {
   uint8_t *at = NULL;
   while (most > SAMPLE_LEAST && bytes_for(s, most) > SAMPLE_BYTES)
@@ -63,8 +64,7 @@ void search_close_sample(struct search *s, struct ts_batch *rows, size_t bytes) 
   rows->edge = NULL;
 }
 
-/* Takes a state in if it was not seen yet; false: it was. A hash that is seen again is taken
- * for that. */
+/* Adds a state to the sample. False if a state with the same hash is in it, or it is full. */
 static bool take(struct sample *s, const uint8_t *row, const struct ts_edge *edge) {
   uint64_t hash = hash_finish(hash_raw(s->search->hash, row, edge->length)) | 1;
   uint64_t at = hash >> 32;
@@ -93,7 +93,7 @@ static void expand(struct sample *s, uint32_t i) {
   }
 }
 
-/* A successor in `row`, each as likely; false: there is none. */
+/* Writes a uniformly random successor to `row`. False if there is none. */
 static bool step(struct sample *s, const uint8_t *state, struct ts_edge *edge, uint8_t *row) {
   struct ts_event cursor = {0, 0};
   uint64_t count = 0;
@@ -114,7 +114,7 @@ static bool step(struct sample *s, const uint8_t *state, struct ts_edge *edge, u
   return count > 0;
 }
 
-/* Goes on from any of the states taken. */
+/* Restarts the walk from a random state of the sample. */
 static void jump(struct sample *s, uint8_t *row, struct ts_edge *edge) {
   uint32_t i = (uint32_t)((bits_next_random(&s->random) >> 32) * s->rows->n >> 32);
   memcpy(row, s->rows->rows + i * s->rows->stride, s->rows->stride);

@@ -17,9 +17,9 @@ enum {
   TRIGGER_LAST = 64,  /* or this one before the first lossy store */
   TRIGGER_WORTH = 8,  /* a store below this fraction of the budget does not migrate */
   TRIGGER_COPY = 4,   /* this fraction of the index is added to the margin for a copy */
-  TRIGGER_TREND = 32, /* the trend is noted when the store has grown by this fraction */
-  TRIGGER_REST = 6,   /* the store still has room for this fraction of its states */
-  TRIGGER_WAITS = 200 /* before the compiler is stopped */
+  TRIGGER_TREND = 32, /* the trend is sampled when the store has grown by this fraction */
+  TRIGGER_REST = 6,   /* the store is assumed to hold this fraction more states */
+  TRIGGER_WAITS = 200 /* waits before the compiler is stopped */
 };
 
 /* A running compiler claims more BUDGET_CODE than this; the code of a model takes far less. */
@@ -49,6 +49,7 @@ static uint64_t needs(const struct search *s, const struct store_usage *usage) {
   return growth + s->worker->order->move_needs(s->worker->frontier, next);
 }
 
+/* Whether memory is short enough, and the store large enough, for a migration. */
 static bool is_short(struct search *s) {
   const uint64_t limit = budget_limit(s->budget);
   const bool turns_lossy = (s->store_kind->has & ~s->moving.next->has & STORE_EXACT) != 0;
@@ -57,7 +58,7 @@ static bool is_short(struct search *s) {
   s->store_kind->usage(s->store, &usage);
   const uint64_t needed = needs(s, &usage);
   search_await_memory(s, needed + margin);
-  /* The real figure decides only if the program is much larger than its allowance. */
+  /* The real free memory decides only if the program is much larger than its allowance. */
   const uint64_t nominal = budget_left_nominal(s->budget), real = budget_left(s->budget);
   /* A copy also replaces the refs in the queue, which may be longer than packed states. */
   const uint64_t at_stake =
@@ -91,6 +92,8 @@ static bool ends_soon(const struct search *s) {
   return (double)now.open * per_open < (double)now.stored / TRIGGER_REST;
 }
 
+/* Does nothing until half of the memory is used. Then it estimates the stores' sizes, once, and
+ * migrates when memory is short. */
 static void look(struct search *s) {
   note_trend(s);
   const uint64_t half = budget_limit(s->budget) / 2, nominal = budget_left_nominal(s->budget);
