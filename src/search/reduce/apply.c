@@ -1,8 +1,9 @@
-/* apply.c - what the loop does where events that commute are left out.
+/* apply.c - connects the reductions to the main loop.
  *
- * The reductions themselves are in reduce/. Here they are told what was fired, and
- * what they found out becomes a limit. Deadlocks are decided on what is enabled, so a state all
- * of whose events were left out is asked again.
+ * It sorts the fired events if a reduction needs them in action order, reports them to the
+ * reduction, and records a limit if that may have missed states or ran out of memory. A state
+ * whose events were all skipped need not be a deadlock, so it is tested again without the
+ * reduction. Partial order reduction is applied in choose.c.
  */
 #include "search/core.h"
 
@@ -17,10 +18,10 @@ bool search_wants_marks(const struct search *s, const struct store_kind *kind) {
          !(engine->needs & ENGINE_CYCLES) && reducer_uses_marks(s->shape, s->options);
 }
 
-/* Rows are few, and nearly in order. */
+/* An insertion sort, since the rows are few and nearly sorted. */
 void worker_put_in_order(struct worker *w, struct ts_batch *batch, uint32_t from) {
   const uint32_t *rank = w->search->options->reduce.action_rank;
-  uint8_t *spare = w->walk.rows; /* nobody walks now */
+  uint8_t *spare = w->walk.rows; /* free, as no trail is being walked */
   for (uint32_t i = from + 1; i < batch->n; i++) {
     struct ts_edge edge = batch->edge[i];
     uint32_t to = i;

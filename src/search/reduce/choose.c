@@ -1,17 +1,18 @@
-/* choose.c - what the loop does where some of a state's events are enough.
+/* choose.c - expands a state under partial order reduction, and enforces the proviso.
  *
- * A reduction that chooses by the state alone may put off an event again and again, until a
- * cycle closes, and what comes after it is never seen. So the choice is kept only if some
- * successor will be looked at after all, and not with this state's cycle closed; else the rest
- * is fired, too. Which successors these are depends on the order:
- *   - depth-first, one that is not on the stack, for it is done before this state is, or one
- *     that is there with a state fired in full on it or after it, for the stack leads there;
- *   - otherwise one that is not expanded yet, for it will be expanded later: it is not in the
- *     store, or is known to be open there; or one that is known to lead on (queue_proviso.h).
- * A partition cannot ask about successors: it takes the first choice, and comes back for
- * another if their owners do not confirm it (parallel/waiting.c). Why that is enough, also
- * where states are forgotten, is said in docs/methods/por.md. Deadlocks are found without it,
- * so a model that can have no other error does without.
+ * The strategies offer reduced sets, cheapest strategy first. Because they choose by the state
+ * alone, they could postpone an event around a cycle forever (the ignoring problem). So a set
+ * is accepted only if one of its successors meets a proviso; if no set does, all events are
+ * fired.
+ *   - Stack proviso, for depth-first search: the successor is not on the stack, and so
+ *     finishes before this state, or it or a later stack entry was fully expanded.
+ *   - Queue proviso, otherwise: the successor will be expanded later, as it is new or known to
+ *     be open, or it is known to lead to a fully expanded state (queue_proviso.h).
+ *
+ * A partition cannot look successors up. It takes the first set, and returns for another if
+ * their owners do not confirm it (parallel/waiting.c). A model whose only possible errors are
+ * deadlocks needs no proviso. docs/methods/por.md has the proofs, which also cover searches
+ * that delete states.
  */
 #include "search/fire.h"
 #include "search/tree/tree.h"
@@ -22,8 +23,8 @@ static bool is_left(const struct rows *rows, uint32_t i, const uint64_t *leave) 
   return leave != NULL && bits_test(leave, rows->batch.edge[i].event.action);
 }
 
-/* What a choice leaves out of the rows from `from` on: those of actions in a set; or, where
- * that is NULL, row from + i for bit i. */
+/* The rows from `from` on that a choice skips: those whose action is in `actions`, or, if that
+ * is NULL, row from + i for each bit i of `rows`. */
 struct left {
   const uint64_t *actions;
   uint64_t rows;
@@ -35,7 +36,6 @@ static inline bool goes(const struct rows *rows, uint32_t from, uint32_t i,
                                : left->rows >> (i - from) % REDUCTION_EVENTS & 1;
 }
 
-/* Takes it out. */
 static void take_out(struct rows *rows, uint32_t from, const struct left *left) {
   uint32_t kept = from;
   for (uint32_t i = from; i < rows->batch.n; i++)
@@ -44,9 +44,9 @@ static void take_out(struct rows *rows, uint32_t from, const struct left *left) 
   rows->batch.n = kept;
 }
 
-/* ---- whether a choice leads on --------------------------------------------------------- */
+/* ---- the proviso ---- */
 
-/* Where it takes the store to know: asks about the rows from this one on. */
+/* Looks up the rows from `from` on, if the proviso needs the store's answers. */
 static void ask_store(struct worker *w, const struct open *open, uint32_t from) {
   struct rows *rows = open->into;
   for (uint32_t i = from; i < rows->batch.n && rows->has_parents; i++)
@@ -55,20 +55,21 @@ static void ask_store(struct worker *w, const struct open *open, uint32_t from) 
     w->search->store_kind->find(w->store, rows, from, rows->batch.n);
 }
 
-/* The number from which on states are open, as the store counts them; STORE_NONE: they are not
- * counted so. */
+/* The store's number of the first open state; all later ones are open too. STORE_NONE if states
+ * are not numbered that way. */
 static uint64_t first_open(const struct worker *w) {
   return w->reducer.asks_to_fire && (w->order->traits & FRONTIER_NUMBERED)
              ? w->order->first_open(w->frontier)
              : STORE_NONE;
 }
 
-/* Under a tree of open states, an open state does not come with its name in the store. */
+/* With a tree of open states, an open state lacks the store reference that is needed to mark
+ * it. */
 static bool uses_store_marks(const struct worker *w) {
   return w->search->store_has_marks && w->search->tree == NULL;
 }
 
-/* A state was tried, and fired in full or not: what later choices have to know of it. */
+/* After an attempt to reduce a state, records what the proviso needs to know about it later. */
 static void note_fired(struct worker *w, const struct open *open, bool in_full) {
   if (w->reducer.asks_to_fire) {
     const bool leads = in_full || w->reducer.leads_onward;
@@ -103,8 +104,8 @@ void worker_mark_leading(struct worker *w, uint64_t number, uint64_t name) {
     onward_add(&w->reducer.onward, number, w->search->budget);
 }
 
-/* Whether some row that is not left out leads to a state that will be looked at later, or that
- * leads onward. The store was asked. */
+/* True if a row that is not skipped meets the proviso. The rows must be hashed and looked up.
+ * Under the queue proviso, also records in the reducer whether such a row is marked. */
 static bool leads_on(struct worker *w, const struct open *open, uint32_t from,
                      const struct left *left) {
   const struct rows *rows = open->into;
@@ -127,7 +128,7 @@ static bool leads_on(struct worker *w, const struct open *open, uint32_t from,
       continue;
     }
     if (rows->answer[i] != STORE_NEW && first == STORE_NONE && rows->ref[i] == open->name)
-      continue; /* its own mark is not set yet */
+      continue; /* a self-loop; this state's mark is not set yet */
     const enum onward_mark mark =
         rows->answer[i] == STORE_NEW ? ONWARD_OPEN : mark_of(w, rows->ref[i], first);
     on |= mark == ONWARD_OPEN;
@@ -136,21 +137,21 @@ static bool leads_on(struct worker *w, const struct open *open, uint32_t from,
   return on || w->reducer.leads_onward;
 }
 
-/* ---- what it brings -------------------------------------------------------------------- */
+/* ---- samples for the cost model ---- */
 
-/* Only of its own states can a partition tell whether they are reached. */
+/* A partition can observe only whether its own states are reached. */
 static bool is_own(const struct worker *w, const struct rows *rows, uint32_t i) {
   return w->owns == NULL || w->owns(w, rows_at(rows, i), rows->raw[i]);
 }
 
-/* One of the rows from this one on that are left out is noted. They are hashed. */
+/* Gives the first skipped row to the cost model as a sample. The rows must be hashed. */
 static void note_left(struct worker *w, const struct open *open, enum search_grade grade,
                       uint32_t from, const struct left *left) {
   struct rows *rows = open->into;
   uint32_t i = from;
   while (i < rows->batch.n && !goes(rows, from, i, left))
     i++;
-  if (i == rows->batch.n) { /* a guess that left out nothing saves nothing */
+  if (i == rows->batch.n) { /* the local steps were all the events, so nothing was saved */
     worth_note_nothing(&w->reducer.worth, grade);
     return;
   }
@@ -164,7 +165,8 @@ static void note_left(struct worker *w, const struct open *open, enum search_gra
   worth_note(&w->reducer.worth, grade, rows->raw[i], rows->answer[i] != STORE_NEW);
 }
 
-/* The same of events that were not even fired: they are now. */
+/* Samples a successor that a set of local steps skipped. Those events were never fired, so this
+ * fires them and then discards the rows. */
 static void note_unfired(struct worker *w, const struct open *open, const uint64_t *leave) {
   struct ts_batch *batch = &open->into->batch;
   struct ts_event cursor = {0, 0};
@@ -179,8 +181,9 @@ static void note_unfired(struct worker *w, const struct open *open, const uint64
   batch->n = from;
 }
 
-/* Takes a few events from a state, picked by hashes among all that there are, and notes where
- * that ends. All is fired behind the rows that are there; the first place is for the state. */
+/* Takes a short unreduced walk from the state, with events picked by its hash, and gives the
+ * end to the cost model as a sample. The walk uses the free rows of the batch; the first of
+ * them holds its current state. */
 static void note_walk(struct worker *w, const struct open *open) {
   enum { LEAST = 4, MORE = 8 };
   struct rows *rows = open->into;
@@ -211,24 +214,25 @@ static void note_walk(struct worker *w, const struct open *open) {
   batch->n = at;
 }
 
-/* What a try takes beside the looks at steps, in as many of these. */
+/* The overhead of an attempt to reduce, in units of one step examined. */
 enum { LOOKS_GUESS = 40, LOOKS_CHOICE = 60, LOOKS_EVENT = 30 };
 
-/* ---- firing ------------------------------------------------------------------------------ */
+/* ---- firing ---- */
 
-/* Whether a grade is tried in this state. In a product, where one is tried, all are: what is
- * left out there must not depend on the claim (docs/methods/por.md). */
+/* True if a strategy is to be tried in this state. In a product, either all strategies are
+ * tried or none, because the chosen set must not depend on the claim (docs/methods/por.md). */
 static bool tries(const struct worker *w, enum search_grade grade) {
   if (w->reducer.chooses_same)
     return (w->search->options->reduce.without >> grade & 1) == 0;
   return w->reducer.worth.tries >> grade & 1;
 }
 
-/* What came of a try. */
+/* The result of an attempt: no reduced set, only sets that fail the proviso, or an accepted
+ * set. */
 enum tried { TRIED_NOTHING, TRIED_BACK, TRIED_FINE };
 
-/* Fires what can be guessed to be enough; *which counts the guesses with events. FINE: it is.
- */
+/* Fires only the local steps of one process after another, until a set is accepted. Otherwise
+ * it leaves no rows. *which counts the processes tried that had an event. */
 static enum tried fire_guess(struct worker *w, const struct open *open, uint32_t from,
                              uint32_t *which) {
   struct ts_batch *batch = &open->into->batch;
@@ -258,11 +262,11 @@ static enum tried fire_guess(struct worker *w, const struct open *open, uint32_t
   return tried;
 }
 
-/* A state of which all was fired, from this row on. */
+/* A state whose events were all fired, into the rows from `from` on. */
 struct fired {
   uint32_t from;
-  bool hashed, seen, asked; /* its rows are hashed, the reduction has seen its events, and the
-                             * store was asked */
+  /* what was done already, so that it is not repeated for each strategy */
+  bool hashed, seen, asked;
 };
 
 static void hash_fired(const struct worker *w, const struct open *open, struct fired *f) {
@@ -277,7 +281,7 @@ static void ask_fired(struct worker *w, const struct open *open, struct fired *f
   f->asked = true;
 }
 
-/* What a grade chooses first, as bits, may come up again. */
+/* Caches a strategy's first choice, as a mask over the events. `skip` may be NULL. */
 static void keep_first(const struct worker *w, const struct rows *rows, uint32_t from,
                        enum search_grade grade, const uint64_t *leave, uint64_t work) {
   struct reduction_choice choice = {leave != NULL, 0, work};
@@ -288,11 +292,11 @@ static void keep_first(const struct worker *w, const struct rows *rows, uint32_t
   w->reducer.kind->keep(w->reducer.reduction, grade, &choice);
 }
 
-/* What may be left out goes. */
+/* Removes the rows that an accepted set skips, and credits them to the strategy. */
 static void leave_out(struct worker *w, const struct open *open, struct fired *f,
                       enum search_grade grade, const struct left *left) {
   struct rows *rows = open->into;
-  uint32_t out = 0, saved = 0; /* what is spared in any case is not saved */
+  uint32_t out = 0, saved = 0; /* rows that edge-lean or sleep sets skip anyway are no saving */
   for (uint32_t i = f->from; i < rows->batch.n; i++) {
     bool out_too = goes(rows, f->from, i, left);
     out += out_too;
@@ -306,7 +310,8 @@ static void leave_out(struct worker *w, const struct open *open, struct fired *f
   w->figures.choice.left_out += out;
 }
 
-/* Takes out what one grade says may be, by its first choice that leads on: number *which. */
+/* Applies the first of a strategy's sets that meets the proviso, and stores its number in
+ * *which. */
 static enum tried take_choice(struct worker *w, const struct open *open, struct fired *f,
                               enum search_grade grade, uint32_t *which) {
   struct ts_batch *batch = &open->into->batch;
@@ -337,8 +342,9 @@ static enum tried take_choice(struct worker *w, const struct open *open, struct 
   return tried;
 }
 
-/* The same where the first choice is known: where nothing need be asked, what is left out is
- * not even hashed. */
+/* Like try_strategy(), but starts from the cached first choice. If no proviso is needed, the
+ * skipped rows are not even hashed. The original cost is charged, so the cache does not affect
+ * the cost model. */
 static enum tried take_known(struct worker *w, const struct open *open, struct fired *f,
                              enum search_grade grade, const struct reduction_choice *choice,
                              uint32_t *which) {
@@ -350,7 +356,7 @@ static enum tried take_known(struct worker *w, const struct open *open, struct f
     hash_fired(w, open, f);
     ask_fired(w, open, f);
   }
-  if (is_some && !leads_on(w, open, f->from, &left)) /* counts as if nothing had been known */
+  if (is_some && !leads_on(w, open, f->from, &left)) /* then proceed as after a cache miss */
     return take_choice(w, open, f, grade, which);
   if (is_some)
     leave_out(w, open, f, grade, &left);
@@ -359,7 +365,9 @@ static enum tried take_known(struct worker *w, const struct open *open, struct f
   return is_some ? TRIED_FINE : TRIED_NOTHING;
 }
 
-/* Fires all, and takes out what may be, by the first grade that can. */
+/* Fires all events, then tries process sets and stubborn sets until one is accepted. A state
+ * with a fault or with more than one batch of events is not reduced. *note identifies the
+ * accepted set. */
 static enum tried fire_choice(struct worker *w, const struct open *open, uint32_t from,
                               struct ts_event *cursor, bool *more, uint32_t *note) {
   struct ts_batch *batch = &open->into->batch;
@@ -370,7 +378,7 @@ static enum tried fire_choice(struct worker *w, const struct open *open, uint32_
   if (worker_faults(batch, from) != TS_FINE)
     return TRIED_NOTHING;
   const bool has_choice = !*more && batch->n - from > 1;
-  if (has_choice && !tries(w, SEARCH_GRADE_ALONE)) /* else it has looked */
+  if (has_choice && !tries(w, SEARCH_GRADE_ALONE)) /* otherwise look() was called already */
     w->reducer.kind->look(w->reducer.reduction, open->row, open->length);
   for (uint32_t g = SEARCH_GRADE_CLUSTER; g < SEARCH_GRADES && has_choice; g++) {
     enum search_grade grade = (enum search_grade)g;
@@ -390,14 +398,16 @@ static enum tried fire_choice(struct worker *w, const struct open *open, uint32_
   return tried;
 }
 
-/* They were chosen. */
+/* Tags the rows with the reduced set that they came from, so that a trail can repeat the
+ * choice. */
 static void note_rows(struct ts_batch *batch, uint32_t from, uint32_t note) {
   for (uint32_t i = from; i < batch->n; i++)
     batch->edge[i].note = (uint16_t)(note | OPEN_OF_FEW);
 }
 
-/* Takes out what the reduction beside the one that chooses leaves out. Of what was chosen only
- * one does so that goes by the path: the others count on it that all of that is fired. */
+/* Removes the rows that edge-lean search or sleep sets skip on top of partial order reduction.
+ * Only a reduction with REDUCTION_PATH may remove rows from a reduced set; the others rely on
+ * all of it being fired. */
 static void take_out_beside(const struct worker *w, const struct open *open, uint32_t from,
                             bool chosen) {
   struct rows *rows = open->into;

@@ -1,4 +1,4 @@
-/* reduce.c - the list of reductions, and what each must have. */
+/* reduce.c - the list of reductions, and the functions that each trait requires. */
 #include "search/reduce/reduce.h"
 
 #include "base/seam.h"

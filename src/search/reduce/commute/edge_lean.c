@@ -1,11 +1,10 @@
-/* edge_lean.c - edge-lean search: events that commute are fired in one order only.
+/* edge_lean.c - edge-lean search: commuting events are fired in one order only.
  *
- * Bosnacki, Elkind, Genest, Peled, "On commutativity based edge lean search", section 3:
- * a state that was discovered by action b need not be left by an action a that is
- * independent of b and in front of it, for a and then b lead from the parent to the same
- * state. Nothing is kept but the action by which a state was discovered, and of a state that
- * was forgotten and is discovered again, the one of the last time. That no state is missed, in
- * whatever order states are taken and with forgetting: docs/methods/reductions.md.
+ * Bosnacki, Elkind, Genest, Peled, "On commutativity based edge lean search", section 3. A
+ * state discovered by action b skips every independent action a < b, because a followed by b
+ * leads from the parent to the same state. Only b has to be remembered; for a state that was
+ * deleted and found again, the latest one counts. docs/methods/reductions.md proves that no
+ * state is missed, in any search order and even if states are deleted.
  */
 #include "search/reduce/reduce.h"
 
@@ -33,13 +32,15 @@ static struct reduction *lean_open(const struct reduction_config *config) {
   return NULL;
 }
 
+/* Skips nothing if partial order reduction reduced the parent, which may have postponed the
+ * very actions that would be skipped. */
 static const uint64_t *lean_skip(struct reduction *r, const struct open *open) {
   return open->by.action == TS_NONE || open->of_few
              ? NULL
              : independence_before(r->independence, open->by.action);
 }
 
-/* How a state was discovered is known elsewhere. */
+/* Nothing to save: the action that discovered a state is kept with the open state. */
 static bool lean_pass(struct reduction *r, struct sink *sink) {
   (void)r;
   return sink_is_fine(sink);

@@ -1,17 +1,14 @@
 /* sleep.c - sleep sets, without splitting states.
  *
  * The generic algorithm of Bosnacki, Elkind, Genest, Peled, "On commutativity based edge lean
- * search", section 5. A state's sleep set are actions not fired there. What was in it and what
- * was fired before an action goes on to the state that this action discovers, if it is
- * independent of that action. Two of its remove functions:
- *
- *   sleep:1 removes nothing (Godefroid and Wolper, CAV 1991): as trace normal forms. States may
- * be lost only where an event leads back to the stack. sleep:2 removes what leads to a state on
- * the stack (Godefroid, Holzmann and Pirottin, "State-space caching revisited"): loses no
- * states, but has to look where sleeping events lead, so they are fired and then dropped before
- * they are looked up in the store.
- *
- * For each state of the stack three sets: asleep, passed on, and removed for good.
+ * search", section 5. The actions in a state's sleep set are not fired there. A successor by
+ * action a inherits those actions independent of a that were asleep or were fired before a. Two
+ * of the paper's remove functions are implemented:
+ *   - sleep:1 removes nothing (Godefroid and Wolper, CAV 1991), and so fires the same events
+ *     as tnf.c. It can miss states only if an event leads back to the stack.
+ *   - sleep:2 removes the actions that lead to the stack (Godefroid, Holzmann and Pirottin,
+ *     "State-space caching revisited"). It misses no state, but needs the targets of sleeping
+ *     events, so these are fired and then dropped before the store is consulted.
  */
 #include "search/reduce/reduce.h"
 
@@ -31,17 +28,19 @@ struct reduction {
   uint32_t words;
   bool removes, cycle, spent;
   struct path path;
-  uint64_t *set; /* three rows for each state in the path */
-  uint64_t room; /* states */
+  uint64_t *set; /* SETS bitmaps of actions for each state on the path */
+  uint64_t room; /* of `set`, in states */
 };
 
+/* The sets of a state: the actions that are asleep in it, those that its successors may
+ * inherit, and those that they must not inherit because they lead to the stack. */
 enum { ASLEEP, PASSED, REMOVED, SETS };
 
 static uint64_t *set_of(struct reduction *r, uint64_t depth, uint32_t which) {
   return r->set + (depth * SETS + which) * r->words;
 }
 
-/* Of one state. */
+/* The size of one state's sets. */
 static uint32_t sets_bytes(const struct reduction *r) {
   return SETS * r->words * (uint32_t)sizeof *r->set;
 }
@@ -60,7 +59,7 @@ static struct reduction *sleep_open(const struct reduction_config *config) {
   r->budget = r->path.budget = config->budget;
   r->words = BITS_WORDS(config->shape->n_actions);
   if (r->words == 0)
-    r->words = 1; /* so that there are sets, be they empty, without any action */
+    r->words = 1; /* avoids empty arrays in a model without actions */
   r->removes = config->parameter != 1;
   r->independence = independence_open(config->shape, config->rank, config->budget);
   if (r->independence != NULL)
@@ -69,7 +68,7 @@ static struct reduction *sleep_open(const struct reduction_config *config) {
   return NULL;
 }
 
-/* The sets of the state just pushed, from those of the one below. */
+/* Computes the sets of the state just pushed from those of its parent, which fired `action`. */
 static void inherit(struct reduction *r, uint64_t depth, uint32_t action) {
   uint64_t *asleep = set_of(r, depth, ASLEEP);
   memset(asleep, 0, SETS * r->words * sizeof *asleep);
@@ -115,7 +114,8 @@ static const uint64_t *sleep_skip(struct reduction *r, const struct open *open) 
   return r->removes ? NULL : set_of(r, open->depth, ASLEEP);
 }
 
-/* An action of which events are still to come is not passed on yet. */
+/* Detects events that lead to the stack, and for sleep:2 drops the rows of sleeping actions. An
+ * action becomes inheritable only when all its events have been fired. */
 static void sleep_fired(struct reduction *r, const struct open *open, uint32_t from,
                         bool done) {
   struct rows *rows = open->into;

@@ -1,15 +1,15 @@
-/* tnf.c - only paths in trace normal form are followed.
+/* tnf.c - follows only paths in trace normal form.
  *
- * Bosnacki, Elkind, Genest, Peled, "On commutativity based edge lean search", section 4: of
- * all paths that differ in the order of events that commute, the least one. Whether one
- * event more keeps a path normal depends on its summary, the actions in the order of their
- * last occurrence (lemma 4): action a may be left out if some action b after it in the order
- * of actions, and all that come after b in the summary, are independent of a. The summary is
- * here a list linked both ways, so that an action goes to its end in one step, and back by one
- * number kept for each state of the stack. All actions that may be left out are found at
- * once, from the end of the summary on until nothing commutes any more.
+ * Bosnacki, Elkind, Genest, Peled, "On commutativity based edge lean search", section 4. Among
+ * the paths that differ only in the order of commuting events, the least is the normal form.
+ * Whether an extended path is still normal depends on its summary: its actions in the order of
+ * their last occurrence. By lemma 4, action a may be skipped if the summary has an action b > a
+ * such that a is independent of b and of everything after b.
  *
- * States may be lost only where an event leads back to the stack.
+ * The summary is a doubly linked list, so an action moves to the end in constant time, and one
+ * record per stack entry undoes that move.
+ *
+ * States can be missed only if an event leads back to the stack.
  */
 #include "search/reduce/reduce.h"
 
@@ -30,7 +30,8 @@ struct link {
   uint32_t before, after;
 };
 
-/* What brings the summary back: the action that went to its end, and what followed it. */
+/* Undoes a push: the action that moved to the end of the summary, and its former successor
+ * there. */
 struct step {
   uint32_t action, after;
 };
@@ -41,9 +42,9 @@ struct reduction {
   uint32_t n_actions, last;
   bool by_rank, cycle, spent;
   struct link *link;
-  uint64_t *skip, *all; /* bitmaps */
+  uint64_t *skip, *all; /* bitmaps of actions, for find_skipped() */
   struct path path;
-  struct step *step; /* as many as there are states in the path */
+  struct step *step; /* one for each state on the path */
   uint64_t room;
 };
 
@@ -94,7 +95,7 @@ static void unlink_action(struct reduction *r, uint32_t a) {
   link->after = ABSENT;
 }
 
-/* Puts an action in front of another one, or at the end. */
+/* Inserts action `a` before the action `after`, which may be END. */
 static void link_action(struct reduction *r, uint32_t a, uint32_t after) {
   struct link *link = &r->link[a];
   link->after = after;
@@ -137,7 +138,8 @@ static bool push(struct reduction *r, uint32_t action, uint64_t raw) {
   return true;
 }
 
-/* Lemma 4 for all actions at once. */
+/* Applies lemma 4 to all actions at once. It walks the summary backwards until no action is
+ * independent of all those passed. Returns the actions to skip, or NULL for none. */
 static const uint64_t *left_out(struct reduction *r) {
   uint32_t words = BITS_WORDS(r->n_actions);
   uint64_t found = 0;
@@ -179,7 +181,7 @@ static const uint64_t *tnf_skip(struct reduction *r, const struct open *open) {
 static void tnf_fired(struct reduction *r, const struct open *open, uint32_t from, bool done) {
   const struct rows *rows = open->into;
   if (r->by_rank && !done)
-    r->cycle = true; /* they could not be put in order as a whole */
+    r->cycle = true; /* events in several batches cannot be sorted, so states may be missed */
   for (uint32_t i = from; i < rows->batch.n && !r->cycle; i++)
     r->cycle = path_has(&r->path, rows->raw[i]);
 }

@@ -1,5 +1,4 @@
-/* queue_proviso.c - a bit for each state that leads to one fired in full. See queue_proviso.h.
- */
+/* queue_proviso.c - the growing bitmap of marked states. See queue_proviso.h. */
 #include "search/reduce/proviso/queue_proviso.h"
 
 #include "base/array.h"
@@ -19,7 +18,7 @@ static bool grow_to(struct onward *o, uint64_t words, struct budget *budget) {
   return true;
 }
 
-/* Sets these bits of a word. */
+/* Sets bits in word `at`, unless there is no memory for that word. */
 static void add_bits(struct onward *o, uint64_t at, uint64_t bits, struct budget *budget) {
   if (at < o->words || grow_to(o, at + at / 2 + 1, budget))
     o->bits[at] |= bits;

@@ -1,9 +1,9 @@
-/* stack_proviso.c - states on the stack that were not fired in full. See stack_proviso.h. */
+/* stack_proviso.c - the segments of reduced states on the stack. See stack_proviso.h. */
 #include "search/reduce/proviso/stack_proviso.h"
 
 #include "base/array.h"
 
-enum { FIRST = 16 }; /* states of a streak that are in no table */
+enum { FIRST = 16 }; /* states of each segment that are searched linearly */
 
 static uint64_t n_first_of(const struct streak *streak) {
   return streak->n < FIRST ? streak->n : FIRST;
@@ -29,6 +29,7 @@ void streaks_pop(struct streaks *s) {
   s->end = s->n == 0 ? 0 : s->at[s->n - 1].depth + s->at[s->n - 1].n;
 }
 
+/* True if a state at this depth directly follows the top segment. */
 static bool goes_on(const struct streaks *s, uint64_t depth) {
   return s->n > 0 && s->end == depth;
 }
@@ -43,7 +44,7 @@ bool streaks_have(const struct streaks *s, uint64_t depth, uint64_t raw) {
   return last->n > FIRST && path_has_from(&s->rest, raw, s->rest.n - (last->n - FIRST));
 }
 
-/* For one more streak, and one more of the first states. */
+/* Reserves one more segment and one more entry in `first`. False if the budget is exhausted. */
 static bool make_room(struct streaks *s) {
   struct budget *budget = s->rest.budget;
   if (s->n == s->room) {

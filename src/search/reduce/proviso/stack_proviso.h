@@ -1,12 +1,12 @@
-/* stack_proviso.h - the states on a depth-first stack since the last one that was fired in
- * full.
+/* stack_proviso.h - the reduced states on the depth-first stack.
  *
- * An event that leads back to one of them closes a cycle on which something may be put off for
- * ever (the stack proviso; docs/methods/por.md). Any other cycle through the stack has a state
- * that was fired in full, so such states are not kept at all: a gap in the depths says where
- * they are. Most streaks are a few states long, and are gone through; only what a streak has
- * beyond its first states is in a table. Hashes are compared, with the consequences of
- * on_stack.h.
+ * An event that leads back to the stack closes a cycle. If no state on that cycle is fully
+ * expanded, another event could be postponed forever (docs/methods/por.md). So only the states
+ * above the last fully expanded one matter. The stack is kept as segments of consecutive
+ * reduced states, and fully expanded states are just gaps in the depths.
+ *
+ * Most segments are short, so their first states are searched linearly and only the rest are in
+ * a hash table. States are compared by hash, which is safe (on_stack.h).
  */
 #ifndef CAIRN_SEARCH_REDUCE_PROVISO_STACK_PROVISO_H
 #define CAIRN_SEARCH_REDUCE_PROVISO_STACK_PROVISO_H
@@ -15,36 +15,38 @@
 
 struct streak {
   uint64_t depth; /* of its first state */
-  uint64_t n;     /* states, one at least */
+  uint64_t n;     /* its states; at least one */
 };
 
-/* All of one stack, the lowest first. Empty: zero but for rest.budget. */
+/* The segments of one stack, bottom first. To initialise it, zero it and set rest.budget. */
 struct streaks {
   struct streak *at;
   uint64_t n, room;
-  uint64_t *first; /* hashes of the first states of each, */
+  uint64_t *first; /* hashes of the first few states of each segment */
   uint64_t n_first, first_room;
-  struct path rest; /* and of the others */
-  uint64_t end;     /* the depth after the last state; 0: there is none */
+  struct path rest; /* hashes of the other states */
+  uint64_t end;     /* the depth after the last recorded state; 0 if there is none */
 };
 
 void streaks_free(struct streaks *);
 
-/* The last state goes. */
+/* Removes the topmost recorded state. */
 void streaks_pop(struct streaks *);
 
-/* A state at this depth is about to be fired: what was there and deeper has left the stack. */
+/* Call this before firing a state at this depth. Drops the states at that depth or deeper,
+ * which have left the stack. */
 static inline void streaks_come_to(struct streaks *s, uint64_t depth) {
   while (s->end > depth)
     streaks_pop(s);
 }
 
-/* Whether a state with this hash is in the streak just below the state that was come to. */
+/* True if the hash is in a segment that ends just below `depth`, that of the current state. */
 bool streaks_have(const struct streaks *, uint64_t depth, uint64_t raw);
-/* The state that was come to was not fired in full. False if the budget is exhausted. */
+/* Records that the current state was reduced. False if the budget is exhausted. */
 bool streaks_add(struct streaks *, uint64_t depth, uint64_t raw);
 
-/* Saves them, or loads them into empty ones. False if memory ran out or the sink refused. */
+/* Saves the segments, or loads them into an empty stack. False if memory ran out or the sink
+ * failed. */
 bool streaks_pass(struct streaks *, struct sink *);
 
 #endif
