@@ -1,11 +1,10 @@
-/* accord.c - which steps do not accord, and which may enable which. See accord.h.
+/* accord.c - which steps do not accord, and which may enable others. See accord.h.
  *
- * Two steps accord if neither disables the other, and they lead to the same state in both
- * orders where both are enabled (Laarman, Pater, van de Pol and Hansen, definition 5). By
- * default they do not if they touch an item in ways that do not go together. Where one only
- * writes a slot, and the other only tests it by its guards, the guards decide: whether what is
- * written may make one of them false. In the same way a step that writes a slot may make a
- * guard true, or not.
+ * Two steps accord if neither disables the other and, where both are enabled, both orders lead
+ * to the same state (Laarman, Pater, van de Pol and Hansen, definition 5). By default, steps
+ * with conflicting accesses to an item do not accord. But if one only writes a slot and the
+ * other only tests it in guards, they accord unless the written value may make such a guard
+ * false. Likewise, a write enables a guard only if it may make it true (guard_effects.h).
  */
 #include "search/reduce/por/accord.h"
 
@@ -14,16 +13,17 @@
 #include "base/bits.h"
 
 enum {
-  ELEMENTS_MOST = 64, /* rows of one step or guard, for its elements */
-  ROWS_MOST = 4096    /* of all */
+  ELEMENTS_MOST = 64, /* rows for the elements of one step or guard */
+  ROWS_MOST = 4096    /* no rows for elements are added beyond this total */
 };
 
-/* Who touches each item: lists by item. Steps that wait for all others are in none. */
+/* For each item, the steps that access it, and the numbers of those accesses. Timeout steps are
+ * not listed. */
 struct touchers {
   uint32_t *first, *step, *touch;
 };
 
-/* Which elements a row is for: of each key the index. */
+/* The array elements that a row stands for: one index for each key. */
 struct elements {
   const struct related_keys *keys;
   uint32_t index[RELATED_KEYS];
@@ -52,7 +52,8 @@ static uint32_t n_elements(const struct related_keys *keys) {
   return n > ELEMENTS_MOST ? 0 : (uint32_t)n;
 }
 
-/* Rows for the elements come after the others, *n of them; too many are left out. */
+/* Assigns rows for the elements after the *n rows so far. Drops the keys if they need too
+ * many. */
 static void place_rows(struct related_keys *keys, uint32_t *n) {
   uint32_t more = keys->n == 0 ? 0 : n_elements(keys);
   if (*n + more > ROWS_MOST)
@@ -62,7 +63,8 @@ static void place_rows(struct related_keys *keys, uint32_t *n) {
   *n += more;
 }
 
-/* An index in the terms of a guard: a slot, or a slot and a number added to it. */
+/* Adds the index of an element term as a key, if it is a slot, or a slot plus or minus a
+ * constant. */
 static void add_index(struct related_keys *keys, const struct ts_term *first,
                       const struct ts_term *element) {
   const struct ts_term *t = element - 1;
@@ -92,7 +94,7 @@ static void find_keys(struct related *r) {
   }
 }
 
-/* The elements of the row that is `number` after the first. */
+/* Decodes the elements of row keys->first + number. */
 static struct elements elements_of(const struct related_keys *keys, uint32_t number) {
   struct elements e = {.keys = keys};
   for (uint32_t i = keys->n; i-- > 0;) {
@@ -104,6 +106,8 @@ static struct elements elements_of(const struct related_keys *keys, uint32_t num
 
 /* ---- guards ---- */
 
+/* Prepares the analysis of a guard. The indices are fixed to the elements `e`, unless that is
+ * NULL. */
 static void open_guard(struct related *r, struct alter *a, uint32_t guard,
                        const struct elements *e) {
   *a = (struct alter){.shape = r->shape, .guard = &r->control->guard[guard], .work = &r->work};
@@ -114,6 +118,7 @@ static void open_guard(struct related *r, struct alter *a, uint32_t guard,
   alter_open(a);
 }
 
+/* True if the guard may read the item. */
 static bool looks_at(const struct alter *a, uint32_t item) {
   for (uint32_t i = 0; i < a->n; i++)
     if (a->slot[i] == item)
@@ -128,7 +133,7 @@ static bool has_touch(const struct ts_control *c, const struct ts_guard *guard, 
   return false;
 }
 
-/* Whether step `by` may make one of the guards of `step` false that look at the item. */
+/* True if step `by` may falsify a guard of `step` that reads the item. */
 static bool may_disable(struct related *r, uint32_t by, uint32_t step, uint32_t item,
                         const struct elements *e) {
   const struct ts_control *c = r->control;
@@ -150,6 +155,7 @@ static bool charge(struct related *r, const struct touchers *t, uint32_t item) {
   return r->work <= RELATED_WORK;
 }
 
+/* Adds to `row` the steps that may make the guard true. */
 static void make_guard(struct related *r, const struct touchers *t, uint64_t *row,
                        uint32_t guard, const struct elements *e) {
   const struct ts_control *c = r->control;
@@ -169,7 +175,8 @@ static void make_guard(struct related *r, const struct touchers *t, uint64_t *ro
 
 /* ---- steps ---- */
 
-/* How a step touches an item, of the elements that it picks only these. */
+/* The kinds of an access, with the step's indices fixed to the elements `e`, unless that is
+ * NULL. */
 static unsigned ways_of(const struct ts_control *c, uint32_t step, const struct ts_touch *touch,
                         const struct elements *e) {
   unsigned ways = touch->ways & ~(unsigned)touch->picked;
@@ -196,7 +203,8 @@ static bool only_writes(unsigned ways) {
   return (ways & TS_WRITE) && (ways & ~(unsigned)(TS_READ | TS_WRITE)) == 0;
 }
 
-/* Whether two steps mind each other's ways to touch an item, which do not go together. */
+/* Given conflicting kinds of access to an item, true unless the guards show that the two steps
+ * accord. */
 static bool mind(struct related *r, uint32_t step, const struct ts_touch *touch, unsigned ways,
                  uint32_t other, const struct ts_touch *others, const struct elements *e) {
   if (touch->item >= r->control->n_slot_items)
@@ -216,6 +224,8 @@ static bool is_private(const struct ts_control *c, const struct touchers *t, uin
                           c->step[t->step[end - 1]].process == process);
 }
 
+/* Adds to `row` the conflicting steps of other processes, and the other steps of the same
+ * location. */
 static void make_meets(struct related *r, const struct touchers *t, uint64_t *row,
                        uint32_t step, const struct elements *e) {
   static const unsigned conflicts[] = TS_TOUCH_CONFLICTS;
@@ -251,7 +261,8 @@ static void add_touchers(struct related *r, const struct touchers *t, uint64_t *
       bits_set(row, t->step[i]);
 }
 
-/* What may enable a step, by all that its guard touches. */
+/* Adds the steps that may enable a step, by all accesses of its guard. `mismatch` is for a
+ * receive whose channel is not empty, which no send can enable. */
 static void make_waits(struct related *r, const struct touchers *t, uint64_t *waits,
                        uint64_t *filled, uint32_t step) {
   static const unsigned enables[] = TS_TOUCH_ENABLES;
@@ -265,7 +276,7 @@ static void make_waits(struct related *r, const struct touchers *t, uint64_t *wa
   }
 }
 
-/* ---- all ---- */
+/* ---- the matrices ---- */
 
 static uint64_t *row_of(const struct related *r, const struct related_rows *rows, uint32_t i) {
   return rows->at + (size_t)i * r->words;
@@ -292,7 +303,8 @@ static void make_rows(struct related *r, const struct touchers *t) {
   }
 }
 
-/* first[i + 1] is where the list of item i begins, and comes to where it ends. */
+/* A counting sort by item. first[i + 1] is the write cursor of item i, and so ends up at the
+ * end of its list. */
 static void list_touchers(const struct related *r, struct touchers *t) {
   const struct ts_control *c = r->control;
   for (uint32_t k = 0; k < c->n_steps; k++)

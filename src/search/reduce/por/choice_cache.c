@@ -1,24 +1,24 @@
-/* choice_cache.c - choices that were made before. See choice_cache.h. */
+/* choice_cache.c - the tables and decision trees of cached choices. See choice_cache.h. */
 #include "search/reduce/por/choice_cache.h"
 
 #include <assert.h>
 #include <string.h>
 
 enum {
-  PARTS = 64,       /* words that say where processes are: with more nothing is kept */
-  KEYS = 1 << 15,   /* words for those of all places that are kept */
-  WHERES = 1 << 12, /* of these, at most, */
-  EVENTS = 1 << 13, /* lists of events, */
-  NODES = 1 << 16,  /* questions, */
+  PARTS = 64,       /* a model with more control words is not cached */
+  KEYS = 1 << 15,   /* capacity for the words of all controls */
+  WHERES = 1 << 12, /* for controls */
+  EVENTS = 1 << 13, /* for lists of events */
+  NODES = 1 << 16,  /* for nodes of decision trees */
   CHOICES = 1 << 14,
   NUMBERS = 1 << 17,
-  OFTEN = 1 << 13, /* what is asked so often has a rate of what is known */
-  SHARE = 16       /* one part in so many of the budget is taken at most */
+  OFTEN = 1 << 13, /* lookups after which the hit rate is checked */
+  SHARE = 16       /* the cache takes at most 1/16 of the budget */
 };
 
 /* ---- opening ---- */
 
-/* What is taken for all that is kept, in bytes. */
+/* The size of the whole cache. */
 #define ROOM                                                                                   \
   (KEYS * sizeof(uint64_t) + WHERES * (sizeof(struct recall_where) + sizeof(uint32_t)) +       \
    EVENTS * (sizeof(struct recall_events) + sizeof(uint32_t)) +                                \
@@ -37,7 +37,7 @@ static bool is_slot_of(const struct ts_process *it, uint32_t slot) {
   return it->location_slot == slot || it->live_slot == slot || it->tag_slot == slot;
 }
 
-/* The bits of a slot are added to those of its words, which come in any order. */
+/* Adds a slot's bytes to the control words. False if there are too many words. */
 static bool add_slot(struct recall *r, const struct ts_slot *slot) {
   for (uint32_t i = slot->offset; i < slot->offset + slot->bytes; i++) {
     uint32_t k = 0;
@@ -56,7 +56,7 @@ static bool add_slot(struct recall *r, const struct ts_slot *slot) {
   return true;
 }
 
-/* False: there are too many. */
+/* False if there are too many control words, or none. */
 static bool find_parts(struct recall *r) {
   const struct ts_control *c = r->shape->control;
   for (uint32_t p = 0; p < c->n_processes; p++) {
@@ -109,7 +109,7 @@ void recall_close(struct recall *r) {
   give_back(r, r->by_events, EVENTS, sizeof *r->by_events);
 }
 
-/* There is no room: all that is kept goes. */
+/* Empties the cache when some table is full. */
 static void begin_anew(struct recall *r) {
   r->n_wheres = r->n_events = r->n_nodes = r->n_choices = r->n_numbers = 0;
   r->where = r->at = 0;
@@ -117,8 +117,10 @@ static void begin_anew(struct recall *r) {
   memset(r->by_events, 0, EVENTS * sizeof *r->by_events);
 }
 
-/* ---- how often something is known ---- */
+/* ---- hit rates ---- */
 
+/* Counts a lookup. Switches that part off for good if fewer than half of a period's lookups
+ * hit. */
 static void count(struct recall_rate *rate, bool known) {
   rate->known += known;
   if (++rate->asked < OFTEN)
@@ -127,7 +129,7 @@ static void count(struct recall_rate *rate, bool known) {
   rate->asked = rate->known = 0;
 }
 
-/* ---- who is where ---- */
+/* ---- controls ---- */
 
 #define MIX 0x9E3779B97F4A7C15u
 
@@ -136,7 +138,7 @@ static inline uint64_t mixed(uint64_t sum, uint64_t with) {
   return sum ^ sum >> 32;
 }
 
-/* Words from the end of the row on are 0. */
+/* Words beyond the end of the state read as 0. */
 static inline uint64_t part_of(const struct recall_part *part, const uint8_t *row,
                                uint32_t length) {
   uint64_t word;
@@ -188,7 +190,7 @@ void recall_keep_guesses(struct recall *r, const uint32_t *guess, uint32_t n) {
   r->n_numbers += n;
 }
 
-/* ---- which events ---- */
+/* ---- lists of events ---- */
 
 static bool is_same(const struct recall *r, const struct recall_events *it,
                     const struct ts_edge *edge, uint32_t n) {
@@ -201,7 +203,7 @@ static bool is_same(const struct recall *r, const struct recall_events *it,
   return true;
 }
 
-/* Finds these events, or keeps them. */
+/* Finds or adds the list and sets r->this_events, which is 0 if the cache had to be cleared. */
 static void find_events(struct recall *r, const struct ts_edge *edge, uint32_t n) {
   uint64_t sum = r->where;
   for (uint32_t i = 0; i < n; i++)
@@ -225,9 +227,9 @@ static void find_events(struct recall *r, const struct ts_edge *edge, uint32_t n
   r->at = *first = ++r->n_events;
 }
 
-/* ---- questions ---- */
+/* ---- decision trees ---- */
 
-/* From a question by its answer to the next one, or 0. */
+/* The child of node `at` for this answer, or 0. */
 static uint32_t next_of(const struct recall *r, uint32_t at, uint32_t answer) {
   uint32_t next = r->node[at - 1].first;
   while (next != 0 && r->node[next - 1].answer != answer)
@@ -262,7 +264,7 @@ static uint32_t add_node(struct recall *r, uint32_t *before, uint32_t question,
   return *before = ++r->n_nodes;
 }
 
-/* The question that comes first, or after `at` with this answer: known, or added. */
+/* Finds or adds the child of node `at` for this answer, or the root if `at` is 0. */
 static uint32_t follow(struct recall *r, uint32_t *root, uint32_t at, uint32_t answer,
                        uint32_t question) {
   uint32_t next = at == 0 ? *root : next_of(r, at, answer);

@@ -1,12 +1,12 @@
-/* conflict.c - whom a step must not be separated from.
+/* conflict.c - computes the sets of locations by backward reachability. See conflict.h.
  *
- * First, for each item that more than one process touches, and each way to touch it: from which
- * locations can a step be reached that does so? Such a location is found backwards over the
- * steps of its process, and over those that begin the process. A step that waits for all others
- * ends the way: while one step is enabled and unfired, it is not (docs/methods/por.md).
+ * The search runs backwards over the steps of a process and over the steps that start it. It
+ * does not follow timeout steps, which cannot fire while a step of the chosen set stays enabled
+ * (docs/methods/por.md).
  *
- * Then the sets of a step are the union of these over what it touches. At the end locations
- * that no set tells apart are made one bit of all sets: often one per process.
+ * If relations.h has its rows, each set is one search from the steps in a row. Otherwise there
+ * is a set for each shared item and kind of access, and a step's set is the union over its
+ * accesses.
  */
 #include "search/reduce/por/conflict.h"
 
@@ -14,8 +14,8 @@
 
 #include <string.h>
 
-#define WORK_MOST UINT64_C(100000000) /* words and locations looked at */
-#define PART_MOST 16u                 /* of the budget, for the tables while they are made */
+#define WORK_MOST UINT64_C(100000000) /* words and locations examined */
+#define PART_MOST 16u                 /* the tables by item may each take 1/16 of the budget */
 
 enum { NOBODY = 0, MANY = UINT32_MAX };
 
@@ -24,14 +24,14 @@ struct making {
   const struct related *related;
   const struct ts_control *control;
   struct budget *budget;
-  uint32_t *user;   /* by item: process + 1 */
-  uint32_t *shared; /* by item: its number among those of many processes, or TS_NONE */
+  uint32_t *user;   /* by item: the only process that accesses it + 1, UNUSED or MANY */
+  uint32_t *shared; /* by item: its number among the shared items, or TS_NONE */
   uint32_t n_shared;
-  uint64_t *where; /* by shared item and way: a set of locations, and */
-  uint64_t *meets; /* the union of those of the ways that it conflicts with */
+  uint64_t *where; /* by shared item and kind: the locations that can reach such an access */
+  uint64_t *meets; /* the same for any access that conflicts with that kind */
   uint32_t *first_pred, *pred;
   uint64_t *seen, *row;
-  uint32_t *place, places; /* of each set by its hash, its number + 1; a power of two */
+  uint32_t *place, places; /* hash table of set numbers + 1; its size is a power of two */
   uint32_t *open;
   uint64_t work;
 };
@@ -61,7 +61,7 @@ static void close_making(struct making *m) {
   budget_free(m->budget, BUDGET_OTHER, m->row, set);
 }
 
-/* That are made, at most. */
+/* An estimate of the number of sets, for sizing the hash table and the work. */
 static uint64_t n_rows(const struct making *m) {
   return 2 * (uint64_t)m->control->n_steps + m->related->n_meets + m->related->n_guards;
 }
@@ -84,7 +84,7 @@ static bool open_making(struct making *m) {
          m->open != NULL && m->seen != NULL && m->row != NULL && m->place != NULL;
 }
 
-/* ---- who touches what ---- */
+/* ---- shared items and predecessors ---- */
 
 static void note_user(struct making *m, uint32_t step, uint32_t item) {
   uint32_t *user = &m->user[item], process = m->control->step[step].process + 1;
@@ -104,7 +104,8 @@ static void number_shared(struct making *m) {
     m->shared[i] = m->user[i] == MANY ? m->n_shared++ : TS_NONE;
 }
 
-/* Step s leads to location `to`: counted, or added. */
+/* Adds the source of step s to the predecessors of location `to`, or with `count` only counts
+ * it. */
 static void add_pred(struct making *m, uint32_t s, uint32_t to, bool count) {
   if (count)
     m->first_pred[to + 2]++;
@@ -112,8 +113,8 @@ static void add_pred(struct making *m, uint32_t s, uint32_t to, bool count) {
     m->pred[m->first_pred[to + 1]++] = m->control->step[s].from;
 }
 
-/* What leads to each location: its steps, and for where a process begins the steps that begin
- * it. first_pred[l + 1] is where those of l begin, and comes to where they end. */
+/* One pass of a counting sort. A location's predecessors are the sources of the steps that lead
+ * there or start a process there. first_pred[l + 1] is the write cursor of location l. */
 static void add_preds(struct making *m, bool count) {
   const struct ts_control *c = m->control;
   for (uint32_t s = 0; s < c->n_steps; s++) {
@@ -132,9 +133,9 @@ static void make_preds(struct making *m) {
   add_preds(m, false);
 }
 
-/* ---- from where ---- */
+/* ---- backward reachability ---- */
 
-/* A location, unless it was seen. */
+/* Pushes a location onto the stack of *n entries, unless it was seen. */
 static void begin_back(struct making *m, uint32_t location, uint32_t *n) {
   if (bits_test(m->seen, location))
     return;
@@ -142,7 +143,7 @@ static void begin_back(struct making *m, uint32_t location, uint32_t *n) {
   m->open[(*n)++] = location;
 }
 
-/* All locations from which those that were begun with are reached, into `seen`. */
+/* Adds to `seen` all locations that can reach one of the n on the stack. */
 static void go_back(struct making *m, uint32_t n) {
   while (n > 0) {
     uint32_t at = m->open[--n];
@@ -152,7 +153,7 @@ static void go_back(struct making *m, uint32_t n) {
   }
 }
 
-/* The same of one location, and of those where the steps of a row begin. */
+/* Sets `seen` to the locations that can reach this one. */
 static void go_back_from(struct making *m, uint32_t location) {
   uint32_t n = 0;
   memset(m->seen, 0, m->conflict->words * sizeof *m->seen);
@@ -160,7 +161,8 @@ static void go_back_from(struct making *m, uint32_t location) {
   go_back(m, n);
 }
 
-/* But for the steps of one process. */
+/* Sets `seen` to the locations that can reach a step of the row, ignoring the steps of
+ * `process`. */
 static void go_back_from_steps(struct making *m, const uint64_t *row, uint32_t process) {
   uint32_t n = 0;
   memset(m->seen, 0, m->conflict->words * sizeof *m->seen);
@@ -177,7 +179,8 @@ static uint64_t *set_of(const struct making *m, uint64_t *sets, uint32_t shared,
   return sets + ((uint64_t)shared * TS_TOUCH_WAYS + way) * m->conflict->words;
 }
 
-/* A set that has a location has all that lead there. *gone: `seen` is of this location. */
+/* Adds an access at this location to its item's sets. A set that contains a location already
+ * contains all that reach it. *is_searched: `seen` holds the result for this location. */
 static void add_touch(struct making *m, uint32_t location, const struct ts_touch *touch,
                       bool *gone) {
   const uint32_t shared = m->shared[touch->item];
@@ -193,7 +196,7 @@ static void add_touch(struct making *m, uint32_t location, const struct ts_touch
   }
 }
 
-/* The last locations first: they are reached from most others. */
+/* Begins with the last locations, which most others reach, so that few searches are needed. */
 static void find_where(struct making *m) {
   const struct ts_control *c = m->control;
   for (uint32_t l = c->n_locations; l-- > 0 && m->work <= WORK_MOST;) {
@@ -226,7 +229,7 @@ static uint32_t hash_of(const uint64_t *row, uint32_t words) {
   return (uint32_t)(sum >> 20);
 }
 
-/* Room for one more set; false: no memory. */
+/* Reserves space for one more set. False if memory ran out. */
 static bool make_room(struct conflict *c) {
   size_t bytes = c->words * sizeof *c->set;
   if (c->n_sets < c->most_sets)
@@ -241,8 +244,8 @@ static bool make_room(struct conflict *c) {
   return true;
 }
 
-/* The number of the set in `row`, which may be a new one; false: no memory, or too much work.
- * A new set is charged for fold_locations(), too. */
+/* Finds or adds the set in `row` and stores its number. False if memory or the work budget ran
+ * out. A new set is charged for fold_locations(), too. */
 static bool keep_row(struct making *m, uint32_t *number) {
   struct conflict *c = m->conflict;
   size_t bytes = c->words * sizeof *c->set;
@@ -263,8 +266,8 @@ static bool keep_row(struct making *m, uint32_t *number) {
   return true;
 }
 
-/* Locations from which an item is touched in one of these ways, or (`meets`) in one that
- * conflicts with them. */
+/* Adds to `row` an item's sets for these kinds of access. `sets` is `by_access` or
+ * `by_conflict`. */
 static void add_where(struct making *m, uint32_t item, unsigned ways, uint64_t *sets) {
   for (uint32_t way = 0; way < TS_TOUCH_WAYS && m->shared[item] != TS_NONE; way++)
     if (ways >> way & 1) {
@@ -273,6 +276,7 @@ static void add_where(struct making *m, uint32_t item, unsigned ways, uint64_t *
     }
 }
 
+/* True if the step may change something that a property of states reads. */
 static bool is_watched(const struct ts_control *c, uint32_t step) {
   static const unsigned conflicts[] = TS_TOUCH_CONFLICTS;
   for (uint32_t i = c->first_touch[step]; i < c->first_touch[step + 1]; i++)
@@ -285,7 +289,7 @@ static bool is_watched(const struct ts_control *c, uint32_t step) {
 
 enum state { ENABLED, DISABLED, FILLED };
 
-/* What may be done to an item that may enable a step. */
+/* The kinds of access to the item that may enable a step in this state. */
 static unsigned enabling(const struct ts_control *c, const struct ts_touch *t,
                          enum state state) {
   static const unsigned enables[] = TS_TOUCH_ENABLES;
@@ -294,7 +298,7 @@ static unsigned enabling(const struct ts_control *c, const struct ts_touch *t,
   return ts_touch_against(t->guard, enables);
 }
 
-/* Takes bits [from, to) out. */
+/* Clears bits [from, to). */
 static void take_out(uint64_t *set, uint32_t from, uint32_t to) {
   for (uint32_t w = from >> 6; w <= to >> 6; w++) {
     uint64_t keep = 0;
@@ -306,13 +310,13 @@ static void take_out(uint64_t *set, uint32_t from, uint32_t to) {
   }
 }
 
-/* The same of all of a process. */
+/* Removes the locations of the step's own process from `row`. */
 static void take_own_out(struct making *m, uint32_t step) {
   const struct ts_process *p = &m->control->process[m->control->step[step].process];
   take_out(m->row, p->first, p->first + p->n_locations);
 }
 
-/* By items: the set of a step, into `row`. */
+/* Adds a step's set to `row`, computed from the items that it accesses. */
 static void add_items(struct making *m, uint32_t step, enum state state) {
   static const unsigned conflicts[] = TS_TOUCH_CONFLICTS;
   const struct ts_control *c = m->control;
@@ -328,15 +332,16 @@ static void add_items(struct making *m, uint32_t step, enum state state) {
   }
 }
 
-/* By steps: the locations from which one of a row is reached. */
+/* Adds to `row` the locations that can reach a step in one row of a matrix. */
 static void add_steps(struct making *m, uint32_t step, const struct related_rows *rows,
                       uint32_t row) {
   go_back_from_steps(m, related_row(m->related, rows, row), m->control->step[step].process);
   bits_unite(m->conflict->words, m->row, m->seen);
 }
 
-/* The set of a step, into `row`, and kept. Its own process is never asked about. `number`: of
- * the row of the steps. */
+/* Computes a step's set from matrix row `number`, and stores the set's number in *set. The
+ * step's own process is left out, since it is in the process set anyway. Fails as intern_row()
+ * does. */
 static bool make_row(struct making *m, uint32_t step, enum state state, uint32_t number,
                      uint32_t *set) {
   const struct ts_control *c = m->control;
@@ -359,7 +364,7 @@ static bool make_row(struct making *m, uint32_t step, enum state state, uint32_t
   return keep_row(m, set);
 }
 
-/* The set of a guard of a step, into `row`, and kept. */
+/* Like make_row(), for one of the step's guards. */
 static bool make_guard_row(struct making *m, uint32_t step, uint32_t guard, uint32_t number) {
   const struct ts_control *c = m->control;
   const struct ts_guard *it = &c->guard[guard];
@@ -374,7 +379,7 @@ static bool make_guard_row(struct making *m, uint32_t step, uint32_t guard, uint
   return keep_row(m, &m->conflict->waits[number]);
 }
 
-/* Of a step or guard `number` and its elements. */
+/* Row i of step or guard `number`: first its general row, then those for its elements. */
 static uint32_t row_number(const struct related_keys *keys, uint32_t number, uint32_t i) {
   return i == 0 ? number : keys->first + i - 1;
 }
@@ -410,9 +415,9 @@ static bool make_sets(struct making *m) {
   return make_guard_sets(m);
 }
 
-/* ---- all ---- */
+/* ---- opening and closing ---- */
 
-/* Where and how each item is touched; false: no memory, or too much work. */
+/* Computes the sets by item. False if memory or the work budget ran out. */
 static bool make_items(struct making *m) {
   number_shared(m);
   m->work +=
@@ -428,8 +433,10 @@ static bool make_items(struct making *m) {
   return true;
 }
 
+/* False only if memory ran out; too much work sets is_abandoned. */
 static bool make_all(struct making *m) {
-  m->work = (n_rows(m) - m->control->n_steps) * 4 * m->conflict->words; /* of keep_row() */
+  /* the cost of intern_row() */
+  m->work = (n_rows(m) - m->control->n_steps) * 4 * m->conflict->words;
   bool made = m->work <= WORK_MOST && open_making(m);
   if (made)
     make_preds(m);

@@ -1,13 +1,11 @@
-/* conflict.h - whom a step must not be separated from: tables worked out before a search.
+/* conflict.h - for each step, the locations from which another process can interfere with it.
  *
- * For each step there are two sets of locations (of other processes). Where the step is
- * enabled: those from which something can be reached, without this step's process, with which
- * its order matters. Where it is not: those from which something can be reached that may enable
- * it; where it waits for a message of a channel that has another one, what is sent there does
- * not. So whether the steps of one process may be fired alone is found by one bit per other
- * process.
+ * These sets are computed before the search. An enabled step uses the locations from which
+ * another process can reach a conflicting step. A disabled step uses those from which another
+ * process can reach a step that may enable it. So testing one bit per other process shows
+ * whether a process's steps may be fired on their own.
  *
- * Equal sets are kept once; most are empty.
+ * Equal sets are stored once and referred to by number. Most are empty, which is set 0.
  */
 #ifndef CAIRN_SEARCH_REDUCE_POR_CONFLICT_H
 #define CAIRN_SEARCH_REDUCE_POR_CONFLICT_H
@@ -18,16 +16,17 @@ struct conflict {
   const struct related *related;
   const struct ts_control *control;
   struct budget *budget;
-  uint32_t *bit;  /* of each location in the sets. Locations of one process that are in the same
-                   * sets, as those of a cycle, share one; */
-  uint32_t watch; /* the last bit: what a property looks at may change */
+  /* By location: its bit in the sets. Locations of a process that are in the same sets, such as
+   * those of a cycle, share a bit (location_sets.h). */
+  uint32_t *bit;
+  uint32_t watch; /* the last bit: the step is visible to a property, or closes a cycle */
   uint32_t words; /* of a set */
-  uint64_t *set;  /* all different sets, the empty one first */
-  uint64_t n_sets, most_sets;            /* that there are, that there is room for */
-  uint32_t *enabled, *disabled, *filled; /* by step: the number of its set; filled: it waits for
-                                          * another message than there is */
-  uint32_t
-      *waits; /* by guard: those from which something can be reached that may make it true */
+  uint64_t *set;  /* the distinct sets, the empty one first */
+  uint64_t n_sets, most_sets;
+  /* Set numbers by step, for when it is enabled, disabled, or a receive that does not match the
+   * first message. `enabled` also has the rows for elements of relations.h. */
+  uint32_t *enabled, *disabled, *filled;
+  uint32_t *waits;   /* by guard row: the set of locations that can make it true */
   bool is_abandoned; /* the work budget ran out: the sets are incomplete and must not be used */
 };
 
@@ -35,7 +34,6 @@ struct conflict {
 struct conflict *conflict_open(const struct related *, struct budget *);
 void conflict_close(struct conflict *);
 
-/* A set by its number. */
 static inline const uint64_t *conflict_set(const struct conflict *c, uint32_t set) {
   return c->set + (uint64_t)set * c->words;
 }

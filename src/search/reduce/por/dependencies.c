@@ -1,4 +1,5 @@
-/* dependencies.c - who has to be in a set with a process. See dependencies.h. */
+/* dependencies.c - bounds and exact sets of the locations that a process depends on. See
+ * dependencies.h. */
 #include "search/reduce/por/dependencies.h"
 
 #include "base/bits.h"
@@ -47,13 +48,14 @@ void needs_close(struct needs *n) {
   budget_free(n->budget, BUDGET_OTHER, n, sizeof *n);
 }
 
-/* ---- what is kept ---- */
+/* ---- bounds ---- */
 
 static bool is_enabled(const struct needs *n, uint32_t step) {
   return n->enabled[step] == n->seen->stamp;
 }
 
-/* A set that a step may need, by its number: it goes into n->any, and is cut out of n->all. */
+/* Accounts for one of the sets that a step may need: n->any is their union, and n->all their
+ * intersection. */
 static void may_need(struct needs *n, uint32_t set) {
   const uint64_t *row = conflict_set(n->conflict, set);
   for (uint32_t w = 0; w < n->words; w++) {
@@ -74,7 +76,8 @@ static void begin(struct needs *n) {
   memset(n->all, 0xFF, n->words * sizeof *n->all);
 }
 
-/* All sets that an enabled step may need; it needs one of them. */
+/* Collects the sets that a step may need if it is enabled; one of them applies in each
+ * state. */
 static void for_enabled(struct needs *n, uint32_t step) {
   begin(n);
   if (is_enabled(n, step))
@@ -83,7 +86,7 @@ static void for_enabled(struct needs *n, uint32_t step) {
     may_need(n, n->conflict->enabled[step]);
 }
 
-/* The same of one that is not. */
+/* Likewise, if it is disabled. */
 static void for_disabled(struct needs *n, uint32_t step) {
   const struct conflict *c = n->conflict;
   begin(n);
@@ -97,8 +100,8 @@ static void for_disabled(struct needs *n, uint32_t step) {
     may_need_row(n, c->waits, g, &n->related->guard_keys[g]);
 }
 
-/* What is needed in any case is added to `least`; or, the second time, what may be to `most`.
- * True: the step may need more than `least` has. */
+/* In the first pass, where `upper` is NULL, adds n->all to `lower`. In the second, adds n->any
+ * to `upper`. True if the step may need more than `lower`. */
 static bool add(const struct needs *n, uint64_t *least, uint64_t *most) {
   uint64_t more = 0;
   for (uint32_t w = 0; w < n->words; w++) {
@@ -111,6 +114,7 @@ static bool add(const struct needs *n, uint64_t *least, uint64_t *most) {
   return more != 0;
 }
 
+/* A rendezvous receive counts as both enabled and disabled. */
 static void add_step(struct needs *n, uint32_t step, uint64_t *least, uint64_t *most,
                      bool *more) {
   bool part = n->control->step[step].flags & TS_STEP_PART;
@@ -140,9 +144,9 @@ void needs_fill(struct needs *n, struct needs_of of, uint32_t place) {
       (struct needs_place){place == NEEDS_KEPT ? (struct needs_of){TS_NONE, 0} : of, open};
 }
 
-/* ---- in a state ---- */
+/* ---- exact sets ---- */
 
-/* How many are at a location of this set; MANY: a property is. */
+/* The number of processes at a location of the set; MANY if it has the visible bit. */
 static uint32_t count_there(const struct needs *n, const uint64_t *set, const uint64_t *at) {
   uint32_t count = 0;
   if (bits_test(set, n->conflict->watch))
@@ -152,9 +156,9 @@ static uint32_t count_there(const struct needs *n, const uint64_t *set, const ui
   return count;
 }
 
-/* Whose steps may enable a step that is not, as a set of locations: by the guard that does not
- * hold and that fewest can make true; where none is known to be false, by all that it touches.
- */
+/* The locations from which a disabled step may be enabled. It takes the false guard that
+ * involves the fewest processes. If no guard is false, it takes the set for all that the step
+ * waits for. */
 static const uint64_t *waits_for(struct needs *n, uint32_t step, const uint64_t *at,
                                  uint64_t *work) {
   const struct ts_control *c = n->control;

@@ -1,10 +1,10 @@
-/* dependencies.h - who has to be in a set with a process, because of its steps.
+/* dependencies.h - the processes that a process set must include along with a given process.
  *
- * As sets of locations (conflict.h): for steps that are enabled, from where something conflicts
- * with them; for those that are not, from where something may enable them. Nearly all of this
- * depends only on where the process is and which of its steps are enabled there, and is kept by
- * these two: a look-up in each state. What depends on more is asked for only where it matters:
- * which element a step picks, which guard of a step is false, whether there is a message.
+ * The answer is a set of locations (conflict.h): the union of the sets of the process's current
+ * steps. It depends mostly on the location and on which steps are enabled there, so a lower and
+ * an upper bound are cached under that key. The exact set is computed only if the difference
+ * matters. It also depends on which array elements the steps index, which guards are false, and
+ * which channels have a message.
  */
 #ifndef CAIRN_SEARCH_REDUCE_POR_DEPENDENCIES_H
 #define CAIRN_SEARCH_REDUCE_POR_DEPENDENCIES_H
@@ -12,26 +12,26 @@
 #include "search/reduce/por/conflict.h"
 #include "search/reduce/por/guard_cache.h"
 
-/* A process: where it is, and which steps of that location are enabled: by step `stamp`, and as
- * bits, if there are no more than 64. */
+/* A process's location, and a bit for each enabled step there. If the location has more than 64
+ * steps, dependencies.enabled is used instead. */
 struct needs_of {
   uint32_t location;
   uint64_t steps;
 };
 
 struct needs_known {
-  uint64_t *least; /* needed in any case, and */
-  uint64_t *most;  /* whatever else the state is like */
-  uint64_t open;   /* steps, as bits, of which that says too little; 0: both are the same */
+  uint64_t *least; /* the locations needed in every state with this key */
+  uint64_t *most;  /* those needed in some such state */
+  uint64_t open;   /* a bit for each step that may need more than `lower` */
 };
 
 enum {
-  NEEDS_KEPT = 1024,    /* places, a power of two, of which each holds what came last */
-  NEEDS_MOST_STEPS = 64 /* of a location with more nothing is kept */
+  NEEDS_KEPT = 1024,    /* entries of the direct-mapped cache; a power of two */
+  NEEDS_MOST_STEPS = 64 /* locations with more steps are not cached */
 };
 
 struct needs_place {
-  struct needs_of of; /* location TS_NONE: free */
+  struct needs_of of; /* location TS_NONE: unused */
   uint64_t open;
 };
 
@@ -41,22 +41,23 @@ struct needs {
   const struct ts_control *control;
   struct budget *budget;
   struct seen *seen;
-  const uint32_t *enabled; /* by step */
+  const uint32_t *enabled; /* by step: the stamp of the last state in which it was enabled */
   uint32_t words;
-  struct needs_place *place; /* NEEDS_KEPT, and one for what is not kept */
-  uint64_t *set;             /* by place: least, most; and three more */
+  struct needs_place *place; /* the cache, and one more entry for uncached results */
+  uint64_t *set; /* two bounds per entry, followed by the three scratch sets below */
   uint64_t *all, *any, *mind;
 };
 
-/* NULL if the budget is exhausted. `enabled`: by step, the stamp of the state where it was. */
+/* NULL if the budget is exhausted. `enabled` is process_view.enabled. */
 struct needs *needs_open(const struct conflict *, struct seen *, const uint32_t *enabled,
                          struct budget *);
-void needs_close(struct needs *); /* NULL: nothing happens */
+void needs_close(struct needs *); /* accepts NULL */
 
-/* What is not kept in this place, or not at all. */
+/* Computes the bounds into an entry, after a cache miss. */
 void needs_fill(struct needs *, struct needs_of, uint32_t place);
 
-/* Valid until the next call. In line, for it is done for each process of most states. */
+/* The bounds for a key, valid until the next call. Inline, since it is called for each process
+ * in most states. */
 static inline struct needs_known needs_find(struct needs *n, struct needs_of of) {
   uint64_t mixed = (of.steps ^ (uint64_t)of.location << 48) * 0x9E3779B97F4A7C15u;
   uint32_t i = (uint32_t)(mixed >> 54) % NEEDS_KEPT;
@@ -69,8 +70,9 @@ static inline struct needs_known needs_find(struct needs *n, struct needs_of of)
   return (struct needs_known){least, least + n->words, n->place[i].open};
 }
 
-/* All that is needed in the state of `seen`, in which processes are at the locations of `at`.
- * Adds to *work. */
+/* The locations that the `undecided` steps need in the guard cache's current state, whose
+ * processes are at the locations in `at`. With the lower bound, this gives the exact set. Valid
+ * until the next call; adds to *work. */
 const uint64_t *needs_settle(struct needs *, struct needs_of, uint64_t open, const uint64_t *at,
                              uint64_t *work);
 

@@ -1,9 +1,9 @@
-/* guard_cache.c - guards as comparisons. See guard_cache.h. */
+/* guard_cache.c - compiles guards to branching comparisons and runs them. See guard_cache.h. */
 #include "search/reduce/por/guard_cache.h"
 
-/* ---- making them ---- */
+/* ---- compiling ---- */
 
-/* The terms of one guard, before `end`. */
+/* A guard's terms, in postfix order. They are compiled backwards; those before `end` remain. */
 struct terms {
   struct seen *seen;
   const struct ts_term *term;
@@ -23,7 +23,7 @@ static bool is_byte(const struct ts_slot *slot) {
   return slot->bytes == 1 && !slot->is_signed;
 }
 
-/* a ~ b as b ~ a. */
+/* The relation with its operands exchanged. */
 static uint8_t turned(uint8_t relation) {
   switch (relation) {
   case TS_TERM_LT:
@@ -39,7 +39,7 @@ static uint8_t turned(uint8_t relation) {
   }
 }
 
-/* A slot beside a term that is no more than a number or a slot. */
+/* Adds a test that compares a slot with a constant or slot, and returns its number. */
 static uint32_t add_relation(struct seen *s, uint8_t relation, const struct ts_term *slot,
                              const struct ts_term *other, uint32_t yes, uint32_t no) {
   const struct ts_slot *slots = s->shape->slot;
@@ -55,7 +55,7 @@ static uint32_t add_relation(struct seen *s, uint8_t relation, const struct ts_t
   return add_test(s, test);
 }
 
-/* The first term of what ends before `end`: a number. */
+/* The first term of the subexpression that ends before `end`. */
 static uint32_t find_start(const struct ts_term *term, uint32_t end) {
   uint32_t missing = 1;
   while (missing > 0) {
@@ -68,7 +68,7 @@ static uint32_t find_start(const struct ts_term *term, uint32_t end) {
   return end;
 }
 
-/* The tests of what is neither `and`, `or` nor `not`. */
+/* Like add_tests(), for a subexpression whose operator is not `and`, `or` or `not`. */
 static uint32_t add_leaf(struct terms *t, uint32_t yes, uint32_t no) {
   static const struct ts_term zero = {TS_TERM_CONST, 0, 0};
   struct seen *s = t->seen;
@@ -87,8 +87,9 @@ static uint32_t add_leaf(struct terms *t, uint32_t yes, uint32_t no) {
   return add_test(s, (struct seen_test){SEEN_TERMS, false, false, at, (int32_t)n, yes, no});
 }
 
-/* The tests of the number that ends before t->end, which then is where it begins. Goes deeper
- * only into right sides, of which TS_TERM_DEPTH may wait. */
+/* Compiles the subexpression that ends before t->end, and moves t->end to its start. Returns
+ * its entry test; control continues at `yes` or `no`. It recurses only into right operands, so
+ * TS_TERM_DEPTH bounds the depth. */
 static uint32_t add_tests(struct terms *t, uint32_t yes, uint32_t no) {
   for (;;) {
     const struct ts_term *last = &t->term[t->end - 1];
@@ -107,7 +108,8 @@ static uint32_t add_tests(struct terms *t, uint32_t yes, uint32_t no) {
   }
 }
 
-/* One that has no such element as it looks at holds as a whole, so elements stay terms. */
+/* An index out of range makes the whole guard true, so a guard with an array element is not
+ * split into tests. */
 static void add_guard(struct seen *s, uint32_t guard) {
   const struct ts_control *c = s->shape->control;
   const struct ts_guard *it = &c->guard[guard];
@@ -145,7 +147,7 @@ void seen_close(struct seen *s) {
   budget_free(s->budget, BUDGET_OTHER, s->test, (s->n_terms + 1) * sizeof *s->test);
 }
 
-/* ---- a state ---- */
+/* ---- evaluating ---- */
 
 static bool passes(const struct seen *s, const struct seen_test *t) {
   const struct ts_slot *slot = s->shape->slot;
@@ -170,7 +172,7 @@ bool seen_look(const struct seen *s, uint32_t guard) {
   return at == SEEN_TRUE;
 }
 
-/* ---- what is asked ---- */
+/* ---- queries ---- */
 
 void seen_ask(struct seen *s, uint32_t question) {
   for (uint32_t i = 0; i < s->n_listed; i++)

@@ -1,15 +1,15 @@
-/* guard_effects.c - what a step may make of a guard. See guard_effects.h.
+/* guard_effects.c - evaluates a guard before and after a step. See guard_effects.h.
  *
- * Of a guard with one slot only the values that the step may write are tried. Of several slots
- * all values that make a difference: where slots are compared with constants only, these and
- * their neighbours. Whatever a step writes it may also leave as it is.
+ * If the guard reads one slot, only the values that the step may write are tried. If it reads
+ * several and compares them only with constants, those constants and their neighbours represent
+ * all values. A step may always leave a slot unchanged.
  */
 #include "search/reduce/por/guard_effects.h"
 
 enum { OPEN_WORK = 8 }; /* the cost of setting up a guard */
 enum { RANGE_MOST = 64, TRIES_MOST = 1024, VALUES = 3 * ALTER_CONSTS + 3 };
 
-/* ---- what a guard looks at ---- */
+/* ---- the slots and constants of a guard ---- */
 
 enum sort { SORT_SLOT, SORT_KNOWN, SORT_CONDITION };
 
@@ -28,7 +28,8 @@ static bool is_touched(const struct alter *a, uint32_t slot) {
   return false;
 }
 
-/* One more slot; what may change it is among the touches of the guard, or nothing is known. */
+/* Adds a slot. False if there are too many, or it is not among the guard's accesses, so that
+ * its writers are unknown. */
 static bool add_slot(struct alter *a, uint32_t slot) {
   for (uint32_t i = 0; i < a->n; i++)
     if (a->slot[i] == slot)
@@ -56,13 +57,15 @@ static const int32_t *known_value(const struct alter *a, uint32_t slot) {
   return NULL;
 }
 
-/* The operand of a slot; false: too many. */
+/* Makes the operand for a slot, and records the slot and its known value. False if it
+ * cannot. */
 static bool take_slot(struct alter *a, uint32_t slot, struct operand *operand) {
   const int32_t *value = known_value(a, slot);
   *operand = (struct operand){value == NULL ? SORT_SLOT : SORT_KNOWN, value ? *value : 0};
   return add_slot(a, slot) && (value == NULL || add_const(a, *value));
 }
 
+/* Applies a binary operator; the result replaces `left`. */
 static bool take_two(struct alter *a, enum ts_term_kind kind, struct operand *left,
                      const struct operand *right) {
   bool compares = kind >= TS_TERM_LT && kind <= TS_TERM_NE, joins = kind >= TS_TERM_AND;
@@ -79,6 +82,7 @@ static bool take_two(struct alter *a, enum ts_term_kind kind, struct operand *le
   return true;
 }
 
+/* Applies a term to the stack of *n operands. False if the guard cannot be analysed. */
 static bool take_term(struct alter *a, const struct ts_term *term, struct operand *stack,
                       uint32_t *n) {
   struct operand *top = &stack[*n > 0 ? *n - 1 : 0];
@@ -116,9 +120,10 @@ void alter_open(struct alter *a) {
     a->fine = take_term(a, &term[i], stack, &n);
 }
 
-/* ---- its value ---- */
+/* ---- evaluation ---- */
 
-/* With these values of its slots. Where an index leads to another slot: -1, it is not known. */
+/* The guard's truth value, given the values of its slots; -1 if an index selects some other
+ * slot. An index out of range makes it true (ts/control.h). */
 static int value_of(const struct alter *a, const int32_t *value) {
   const struct ts_term *term = a->shape->control->term + a->guard->first_term;
   int32_t stack[TS_TERM_DEPTH] = {0};
@@ -146,9 +151,10 @@ static int value_of(const struct alter *a, const int32_t *value) {
 
 /* ---- steps ---- */
 
-/* What a step may do to a slot. */
+/* What a step may write to a slot: nothing, a value from a short range, or anything. */
 enum deed { DEED_NOTHING, DEED_RANGE, DEED_ANY };
 
+/* For WRITES_RANGE, *access has the range. */
 static enum deed deed_of(const struct alter *a, uint32_t step, uint32_t slot,
                          const struct ts_touch **touch) {
   const struct ts_control *c = a->shape->control;
@@ -168,7 +174,7 @@ static enum deed deed_of(const struct alter *a, uint32_t step, uint32_t slot,
   return DEED_NOTHING;
 }
 
-/* Whether it may do more together with a step of another process than alone. */
+/* True if the step is half of a rendezvous, whose partner may change further slots. */
 static bool is_part(const struct ts_control *c, uint32_t step) {
   for (uint32_t i = c->first_touch[step]; i < c->first_touch[step + 1]; i++)
     if (c->touch[i].ways & (TS_CALL | TS_ANSWER))
@@ -176,7 +182,8 @@ static bool is_part(const struct ts_control *c, uint32_t step) {
   return false;
 }
 
-/* What is tried for a slot: values before and after; no `after`: as before. */
+/* The values to try for a slot before and after the step. Leaving it unchanged is always tried
+ * too. */
 struct trial {
   int32_t before[VALUES], after[RANGE_MOST > VALUES ? RANGE_MOST : VALUES];
   uint32_t n_before, n_after;
@@ -209,7 +216,7 @@ static void make_trial(const struct alter *a, uint32_t slot, enum deed deed,
     t->after[t->n_after++] = (int32_t)v;
 }
 
-/* All ways to go on from slot `k`. */
+/* True if some combination of values for the slots from `k` on may change the guard to `to`. */
 static bool try_from(const struct alter *a, const struct trial *trial, uint32_t k,
                      int32_t *before, int32_t *after, bool to) {
   if (k == a->n) {
@@ -229,7 +236,7 @@ static bool try_from(const struct alter *a, const struct trial *trial, uint32_t 
   return false;
 }
 
-/* Of one slot: it becomes one of the values that are written. */
+/* For a guard with one slot: true if some written value gives it the value `to`. */
 static bool becomes(const struct alter *a, const struct ts_touch *touch, bool to) {
   for (int64_t v = touch->low; v <= touch->high; v++) {
     int32_t value = (int32_t)v;

@@ -1,8 +1,8 @@
-/* guard_effects.h - what a step may make of a guard: whether it may become true, or false.
+/* guard_effects.h - whether a step may make a guard true, or false.
  *
- * A step that sets `x` to 1 does not make `x == 0` true. Known from what the step may write
- * (ts_touch) and the terms of the guard, worked out before a search by trying all values that
- * make a difference. Where too much would have to be tried, the answer is yes.
+ * For example, a step that sets `x` to 1 cannot make `x == 0` true. This is decided before the
+ * search, by evaluating the guard on all relevant values, given the range that the step may
+ * write. If there are too many combinations, the answer is yes.
  */
 #ifndef CAIRN_SEARCH_REDUCE_POR_GUARD_EFFECTS_H
 #define CAIRN_SEARCH_REDUCE_POR_GUARD_EFFECTS_H
@@ -11,25 +11,25 @@
 
 enum { ALTER_SLOTS = 4, ALTER_CONSTS = 6, ALTER_KNOWN = 2 };
 
-/* A guard, given the values of some slots that indices are made of. */
+/* The analysis of one guard. Slots that serve as array indices may be given fixed values. */
 struct alter {
   const struct ts_shape *shape;
   const struct ts_guard *guard;
-  uint64_t *work; /* counts the terms and touches that are looked at */
+  uint64_t *work; /* counts the terms and accesses examined */
   uint32_t n_known, known_slot[ALTER_KNOWN];
   int32_t known_value[ALTER_KNOWN];
-  /* Filled in: */
-  bool fine;      /* all slots that it looks at are known, and few; else nothing is excluded */
-  bool is_simple; /* it compares slots with constants only */
+  /* Set by guard_effects_open(): */
+  bool fine;      /* its slots are known and few; otherwise any step may change it */
+  bool is_simple; /* it compares slots only with constants */
   uint32_t n, slot[ALTER_SLOTS];
   uint32_t n_consts;
   int32_t constant[ALTER_CONSTS];
 };
 
-/* Shape, guard and what is known are given. */
+/* Collects the guard's slots and constants. The caller sets the members up to `known_value`. */
 void alter_open(struct alter *);
 
-/* Whether a step may change the guard from another value to this one. */
+/* True if the step may change the guard's value from !to to `to`. */
 bool alter_may(const struct alter *, uint32_t step, bool to);
 
 #endif

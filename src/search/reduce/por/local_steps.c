@@ -1,11 +1,10 @@
-/* local_steps.c - what needs no search for the others. See local_steps.h. */
+/* local_steps.c - the static tables for local steps. See local_steps.h. */
 #include "search/reduce/por/local_steps.h"
 
 #include "base/bits.h"
 
 #include <string.h>
 
-/* The actions of each process are taken out of all that there are. */
 void alone_actions(const struct ts_shape *shape, uint64_t *rest, uint32_t words) {
   const struct ts_control *c = shape->control;
   memset(rest, 0xFF, (size_t)c->n_processes * words * sizeof *rest);
@@ -14,7 +13,7 @@ void alone_actions(const struct ts_shape *shape, uint64_t *rest, uint32_t words)
       bits_clear(rest + (size_t)c->step[c->of.item[i]].process * words, a);
 }
 
-/* Whether the step uses a channel that its process claims for itself. */
+/* True if the step uses a channel that its process declares with `xr` or `xs`. */
 static bool is_claimed(const struct ts_control *c, uint32_t step) {
   for (uint32_t i = c->first_touch[step]; i < c->first_touch[step + 1]; i++)
     if (c->touch[i].apart != 0)
@@ -22,9 +21,8 @@ static bool is_claimed(const struct ts_control *c, uint32_t step) {
   return false;
 }
 
-/* What may enable a step is of no interest if it is the only one of its location, for then
- * there is an event only if it is enabled: so the ends of channels that are claimed are alone.
- */
+/* If a location has a single step, its enablers do not matter, because the set is used only
+ * when that step is enabled. This makes an operation on an `xr` or `xs` channel local. */
 void alone_locations(const struct conflict *conflict, bool *alone) {
   const struct ts_control *c = conflict->control;
   for (uint32_t l = 0; l < c->n_locations; l++) {

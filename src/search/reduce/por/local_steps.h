@@ -1,18 +1,18 @@
-/* local_steps.h - which processes can be fired alone, whatever the others do: worked out before
- * a search. */
+/* local_steps.h - finds, before the search, the locations where a process may move on its own
+ * whatever the others do. This is Spin's static reduction. */
 #ifndef CAIRN_SEARCH_REDUCE_POR_LOCAL_STEPS_H
 #define CAIRN_SEARCH_REDUCE_POR_LOCAL_STEPS_H
 
 #include "search/reduce/por/conflict.h"
 
-/* By process: all actions that are not its own, rows of `words`. The slots of the shape's
- * control do not matter. */
+/* Fills `others` with one bitmap of `words` words per process: the actions in which that
+ * process takes no part. */
 void alone_actions(const struct ts_shape *, uint64_t *rest, uint32_t words);
 
-/* By location: none of its steps conflicts with anything, ever. */
+/* Sets is_local[l] if no other process can ever interfere with a step of location l. */
 void alone_locations(const struct conflict *, bool *alone);
 
-/* Whether nobody ever moves, comes or goes. */
+/* True if no process ever changes location, starts or ends, as in a Petri net. */
 bool alone_still(const struct ts_control *);
 
 #endif

@@ -1,7 +1,7 @@
-/* location_sets.c - sets of locations in fewer bits.
+/* location_sets.c - merges equal columns of the matrix of sets. See location_sets.h.
  *
- * Who can reach something from one location of a cycle can do so from each. So most processes
- * have few kinds of locations, and the sets for a state are united and compared in a word.
+ * All locations on a control cycle reach the same steps. So most processes need few bits, and a
+ * set usually fits into one word.
  */
 #include "search/reduce/por/location_sets.h"
 
@@ -13,7 +13,7 @@ static bool test(const struct conflict *c, uint32_t set, uint32_t location) {
   return bits_test(conflict_set(c, set), location);
 }
 
-/* Of each location a hash of which sets it is in. */
+/* Computes for each location a hash of the sets that contain it. */
 static void hash_columns(const struct conflict *c, uint64_t *hash) {
   uint64_t random = 0;
   for (uint32_t i = 0; i < c->n_sets; i++) {
@@ -30,8 +30,8 @@ static bool is_same_column(const struct conflict *c, uint32_t a, uint32_t b) {
   return true;
 }
 
-/* Gives each location its bit, those of the youngest process first; one of each bit's locations
- * goes to `first`. */
+/* Assigns each location its bit, the youngest process first. first[k] becomes a representative
+ * location of bit k. */
 static void number_columns(struct conflict *c, const uint64_t *hash, uint32_t *first) {
   uint32_t n = 0;
   for (uint32_t p = c->control->n_processes; p-- > 0;) {
@@ -49,7 +49,8 @@ static void number_columns(struct conflict *c, const uint64_t *hash, uint32_t *f
   c->watch = n;
 }
 
-/* The sets with these bits. */
+/* Rewrites the sets in place with the new bits, and shrinks their array. `row` is scratch
+ * space. */
 static bool fold_sets(struct conflict *c, const uint32_t *first, uint64_t *row) {
   uint32_t old = c->words, words = BITS_WORDS(c->watch + 1);
   for (uint32_t i = 0; i < c->n_sets; i++) {

@@ -1,19 +1,20 @@
-/* por.c - partial order reduction: in each state the steps of as few processes as are enough.
+/* por.c - partial order reduction: offers persistent sets by three strategies.
  *
- * The steps of a set of processes are enough if whatever the others can do without them neither
- * meets nor enables one of them, and one of them is enabled: a persistent set (Godefroid,
- * "Partial-order methods for the verification of concurrent systems", LNCS 1032, 1996, section
- * 4), or a strong stubborn set (Valmari). Found from one process by adding, for each of its
- * steps, the processes that have a conflict with it in their future from where they are; the
- * tables say which (conflict.c). Tried from each process that has an enabled step; the fewest
- * events win, and the first among equals.
+ * Local steps (local_steps.h): if no step at a process's location conflicts with anything, its
+ * steps suffice, and those of the other processes are not even evaluated. This is the static
+ * reduction of Holzmann and Peled, "An improvement in formal verification" (1994).
  *
- * A process at a location of whose steps none ever conflicts with anything needs no search: its
- * steps are a guess, and the others are not even tried (the static reduction of Holzmann and
- * Peled, "An improvement in formal verification", 1994). What a property looks at counts as the
- * future of a process that must never be added.
+ * Process sets, in this file: the steps of some processes are persistent if one of them is
+ * enabled and the other processes cannot reach a step that conflicts with or enables one
+ * (Godefroid, "Partial-order methods for the verification of concurrent systems", LNCS 1032,
+ * 1996, section 4). A set is the closure of one process under these dependencies (conflict.h).
+ * Every process with an enabled step is tried; the set with the fewest events wins, and the
+ * first among equals. A visible step depends on a pseudo-process that no set may contain.
  *
- * The choice depends on the state alone, so that the way to an error can be gone again.
+ * Stubborn sets (stubborn.h) are the same closure over single steps.
+ *
+ * A choice depends on the state alone, so it can be repeated when a counterexample is rebuilt.
+ * choose.c applies the sets and enforces the proviso.
  */
 #include "search/reduce/reduce.h"
 
@@ -30,28 +31,28 @@
 #include <string.h>
 
 enum {
-  CHOICES = 4,   /* sets that are looked at in one state */
-  LOOKS_FIND = 8 /* finding what a process needs takes */
+  CHOICES = 4,   /* the most process sets kept for one state */
+  LOOKS_FIND = 8 /* the cost of dependencies_bounds(), in steps examined */
 };
 
 struct choice {
   uint32_t events;
-  uint64_t set; /* of seats */
+  uint64_t set; /* of process bits (process_view.h) */
 };
 
-/* Who else has to be in a set with a process. */
+/* The processes that a set must include along with one process. */
 struct need {
-  uint32_t stamp;  /* of the state for which it is known: */
-  uint64_t steps;  /* for its steps; */
-  uint64_t most;   /* no others than these may come in */
-  uint64_t open;   /* because of these steps (dependencies.h); */
-  uint64_t closed; /* the whole set that begins with it */
+  uint32_t stamp;  /* of the state for which the next three members are valid */
+  uint64_t steps;  /* the processes that are certainly needed */
+  uint64_t most;   /* those that may be needed */
+  uint64_t open;   /* the steps that cause the difference (dependencies.h) */
+  uint64_t closed; /* the closure of this process, once computed */
 };
 
 struct reduction {
-  struct ts_shape view;             /* the shape, its slots counted as those of the control */
-  const struct ts_shape *shape;     /* that */
-  const struct ts_control *control; /* NULL: nothing is known, and nothing left out */
+  struct ts_shape view;             /* the shape, with slots numbered as in its control */
+  const struct ts_shape *shape;     /* points to `renumbered` */
+  const struct ts_control *control; /* NULL: no facts are known, and nothing is reduced */
   struct budget *budget;
   struct related *related;
   struct conflict *conflict;
@@ -59,19 +60,19 @@ struct reduction {
   struct needs *needs;
   uint32_t n_stubborn;    /* sets found in this state */
   uint32_t words;         /* of a set of actions */
-  uint64_t *rest;         /* by process: all actions that are not its own */
-  struct present present; /* the state looked at: who is where, */
-  struct seen seen;       /* which guards hold, */
-  struct recall recall;   /* and what was chosen where all that was the same; */
-  bool has_looked;        /* `present` is that of this state; */
+  uint64_t *rest;         /* by process: the actions in which it takes no part */
+  struct present present; /* the processes of the current state */
+  struct seen seen;
+  struct recall recall;
+  bool has_looked; /* `view` was read from the current state */
   struct need need[PRESENT_SEATS];
-  uint64_t *leave;       /* actions, as handed out */
-  const uint32_t *guess; /* the processes that can be guessed to be enough, */
+  uint64_t *leave;       /* the actions to skip, as last returned */
+  const uint32_t *guess; /* the processes that have only local steps */
   uint32_t n_guesses;
-  uint32_t next; /* of these */
+  uint32_t next; /* the next of them to offer */
   struct choice choice[CHOICES];
   uint32_t n_choices;
-  uint64_t work; /* steps and processes looked at */
+  uint64_t work; /* steps and processes examined */
   bool has_sets, has_all_sets, has_stubborn;
 };
 
@@ -143,6 +144,7 @@ static struct reduction *por_open(const struct reduction_config *config) {
 
 /* ---- a state ---- */
 
+/* Reads the view on demand, since a hit in the choice cache does not need it. */
 static void look_around(struct reduction *r) {
   if (!r->has_looked)
     present_look(&r->present, r->seen.row);
@@ -193,14 +195,14 @@ static void por_keep(struct reduction *r, enum search_grade grade,
     recall_keep(&r->recall, grade, choice);
 }
 
-/* ---- the choice ---- */
+/* ---- choosing a set ---- */
 
 static struct needs_of needs_at(const struct reduction *r, uint32_t seat) {
   uint32_t process = r->present.who[seat];
   return (struct needs_of){r->present.location[process], r->present.process[process].steps};
 }
 
-/* Who has to be in a set with the process on this seat, as far as no guard is looked at. */
+/* The bounds on what the process with this bit needs, without evaluating any guard. */
 static struct need *need_of(struct reduction *r, uint32_t seat) {
   struct need *need = &r->need[seat];
   if (need->stamp == r->present.stamp)
@@ -214,7 +216,7 @@ static struct need *need_of(struct reduction *r, uint32_t seat) {
   return need;
 }
 
-/* The same of one that may need more than is in the set, with all that there is to know. */
+/* Evaluates guards and indices to make a process's bounds exact, and returns the result. */
 static uint64_t settle_need(struct reduction *r, uint32_t seat) {
   struct need *need = &r->need[seat];
   const uint64_t *more =
@@ -224,10 +226,10 @@ static uint64_t settle_need(struct reduction *r, uint32_t seat) {
   return need->steps;
 }
 
-/* The set of processes that begins with this one; 0: none that is less than all. `full`: those
- * of which it is known that theirs is none. The set of each process in `closed` is known, and
- * is the least that any set has which it is in. Guards are looked at when nothing else is left
- * to do, for most sets have become too large by then. */
+/* The closure of one process, or 0 if it contains all processes or one in `failed`, whose
+ * closures are known to be useless. The processes in `closed` have known closures, which any
+ * set that contains them must include. Guards are evaluated last, because most sets have become
+ * too large by then. */
 static uint64_t close_set(struct reduction *r, uint32_t seat, uint64_t full, uint64_t closed) {
   uint64_t set = UINT64_C(1) << seat, todo = set, open = 0;
   for (;;) {
@@ -263,7 +265,7 @@ static uint32_t count_events(const struct reduction *r, uint64_t set) {
   return count;
 }
 
-/* All actions that are of no process in the set. */
+/* The actions in which no process of the set takes part. */
 static const uint64_t *leave_rest(struct reduction *r, uint64_t set) {
   const uint64_t *one = r->rest + (size_t)r->present.who[__builtin_ctzll(set)] * r->words;
   if ((set & (set - 1)) == 0)
@@ -277,7 +279,8 @@ static const uint64_t *leave_rest(struct reduction *r, uint64_t set) {
   return r->leave;
 }
 
-/* Notes a set, unless it is known, before those with more events. */
+/* Inserts a set among the best ones, which are sorted by their number of events, unless it is
+ * there already. */
 static void note_set(struct reduction *r, uint64_t set, uint32_t events) {
   uint32_t at = r->n_choices;
   for (uint32_t i = 0; i < r->n_choices; i++)
@@ -291,8 +294,8 @@ static void note_set(struct reduction *r, uint64_t set, uint32_t events) {
   r->n_choices += r->n_choices < CHOICES;
 }
 
-/* The best sets, of all that begin with a process that has an event. `one`: the very best will
- * do, so those are not looked for that must have as many events as one that is known. */
+/* Finds the best closures of the processes that have an event. With `best_only`, it skips a
+ * process whose own events are no fewer than those of the best set so far. */
 static void find_sets(struct reduction *r, bool one) {
   uint64_t full = r->present.bar, closed = 0;
   r->n_choices = 0;
@@ -301,7 +304,7 @@ static void find_sets(struct reduction *r, bool one) {
   if (!present_has_seats(&r->present))
     return;
   uint32_t all =
-      count_events(r, r->present.active); /* of two processes count twice, in sets, too */
+      count_events(r, r->present.active); /* a rendezvous counts twice, as it does in sets */
   uint32_t least = all;
   for (uint64_t rest = r->present.active; rest != 0; rest &= rest - 1) {
     uint32_t i = (uint32_t)__builtin_ctzll(rest);
@@ -317,7 +320,7 @@ static void find_sets(struct reduction *r, bool one) {
   }
 }
 
-/* The steps of the process that could be guessed as number `which`. */
+/* The actions to skip for the `which`-th local process that has an event, or NULL. */
 static const uint64_t *guessed(const struct reduction *r, uint32_t which) {
   for (uint32_t i = 0; i < r->n_guesses; i++) {
     uint32_t p = r->guess[i];
@@ -327,7 +330,7 @@ static const uint64_t *guessed(const struct reduction *r, uint32_t which) {
   return NULL;
 }
 
-/* The actions that are in none of a set's steps. */
+/* The actions to skip for stubborn set number `which`, or NULL. */
 static const uint64_t *stubborn_set(struct reduction *r, uint32_t which, uint64_t *work) {
   const struct present *p = &r->present;
   if (!r->has_stubborn) {
@@ -361,7 +364,7 @@ static const uint64_t *por_choose(struct reduction *r, enum search_grade grade, 
   return leave_rest(r, r->choice[which].set);
 }
 
-/* ---- the rest ---- */
+/* ---- the remaining functions ---- */
 
 static const uint64_t *por_skip(struct reduction *r, const struct open *open) {
   (void)r;
@@ -369,7 +372,7 @@ static const uint64_t *por_skip(struct reduction *r, const struct open *open) {
   return NULL;
 }
 
-/* What it keeps from state to state changes no choice. */
+/* Nothing to save: what it keeps between states does not affect any choice. */
 static bool por_pass(struct reduction *r, struct sink *sink) {
   (void)r;
   return sink_is_fine(sink);

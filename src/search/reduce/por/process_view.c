@@ -1,4 +1,4 @@
-/* process_view.c - who is where in a state. See process_view.h. */
+/* process_view.c - reads the processes' locations from a state. See process_view.h. */
 #include "search/reduce/por/process_view.h"
 
 #include "search/reduce/por/local_steps.h"
@@ -48,7 +48,7 @@ static bool open_rooms(struct present *p) {
          p->seat != NULL && p->there != NULL;
 }
 
-/* The offset of a slot that is a byte; TS_NONE: there is none, or it is not. */
+/* The offset of a slot that is an unsigned byte; TS_NONE for any other slot, or for none. */
 static uint32_t byte_of(const struct present *p, uint32_t slot) {
   const struct ts_slot *s = slot == TS_NONE ? NULL : &p->shape->slot[slot];
   return s != NULL && s->bytes == 1 && !s->is_signed ? s->offset : TS_NONE;
@@ -78,7 +78,7 @@ static void make_steps(struct present *p) {
   }
 }
 
-/* The last seat is that of what a property looks at. */
+/* Sets up the process bits. The last one stands for visibility. */
 static void make_seats(struct present *p) {
   p->is_wide = p->conflict->words > 1;
   p->bar = UINT64_C(1) << (p->is_wide ? PRESENT_SEATS - 1 : p->conflict->watch);
@@ -89,7 +89,7 @@ static void make_seats(struct present *p) {
   }
 }
 
-/* Where nobody ever moves, all are there. */
+/* If no process ever moves, the view is the same in all states and is computed once. */
 static void find_still(struct present *p) {
   p->is_still = alone_still(p->control);
   p->n_there = p->is_still ? p->control->n_processes : 0;
@@ -130,7 +130,7 @@ static bool is_there(const struct present *p, const struct ts_process *it, const
          (it->tag_slot == TS_NONE || value_of(p, it->tag_slot, row) == it->tag);
 }
 
-/* Where process `i` is; TS_NONE: it is not there. */
+/* The location of process `i`, or TS_NONE if it is not live. */
 static uint32_t find_slowly(const struct present *p, uint32_t i, const uint8_t *row) {
   const struct ts_process *it = &p->control->process[i];
   if (!is_there(p, it, row))
@@ -145,7 +145,8 @@ static inline uint32_t find(const struct present *p, uint32_t i, const uint8_t *
   return f->live != TS_NONE && row[f->live] <= f->number ? TS_NONE : f->first + row[f->offset];
 }
 
-/* It takes a seat, if seats are given. */
+/* Marks the location of process `i` as occupied, and gives it the next process bit if one is
+ * left. */
 static void sit_down(struct present *p, uint32_t i, uint32_t bit) {
   bits_set(p->at, bit);
   if (p->n_there >= PRESENT_SEATS - 1)
@@ -154,8 +155,8 @@ static void sit_down(struct present *p, uint32_t i, uint32_t bit) {
   p->who[p->n_there] = i;
 }
 
-/* Who is there, and where. This is done in all states where sets are looked for, so pointers
- * are in variables: what is stored might else be one of them. */
+/* This runs in every state where a set is sought. The pointers are copied to locals because the
+ * compiler must otherwise assume that the stores alias them. */
 static void look_around(struct present *p, const uint8_t *row) {
   const uint32_t *bit = p->conflict->bit;
   const bool *alone = p->alone;

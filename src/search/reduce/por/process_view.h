@@ -1,10 +1,11 @@
-/* process_view.h - a state as it is looked at to choose: which processes are there, where, and
- * which of their steps are enabled.
+/* process_view.h - a state as partial order reduction sees it: the live processes, their
+ * locations and their enabled steps.
  *
- * In a set, processes are known by their seats. If the sets of locations fit into a word, the
- * seat of a process is the bit of where it is (conflict.h), so that a set of locations, cut to
- * where processes are, is a set of seats; else they are numbered in each state. Either way the
- * youngest come first.
+ * A set of processes is one word, with a "process bit" for each member. If the sets of
+ * locations (conflict.h) fit into a word, a process's bit is that of its location, so masking a
+ * set of locations with the occupied ones gives a set of processes. Otherwise the view is
+ * "wide", and the live processes are numbered in each state. Either way the youngest has the
+ * lowest bit.
  */
 #ifndef CAIRN_SEARCH_REDUCE_POR_PROCESS_VIEW_H
 #define CAIRN_SEARCH_REDUCE_POR_PROCESS_VIEW_H
@@ -13,23 +14,23 @@
 
 #include "base/bits.h"
 
-enum { PRESENT_SEATS = 64 }; /* one more than processes that can have one */
+enum { PRESENT_SEATS = 64 }; /* the last one is reserved for visibility */
 
-/* How a process is found. */
+/* How to read a process's location quickly. */
 struct present_finder {
-  bool is_plain;          /* a byte says where it is: */
-  uint32_t offset, first; /* that, and the location that it says with 0; */
-  uint32_t live, number; /* it is there if the byte `live` is more than this; TS_NONE: always */
+  bool is_plain;          /* single bytes suffice, and the other members apply */
+  uint32_t offset, first; /* the location is `first` plus the byte at `offset` */
+  uint32_t live, number;  /* live if the byte at `live` exceeds `number`; TS_NONE: always */
 };
 
-struct present_step { /* of an action */
+struct present_step { /* one step of an action */
   uint32_t step, process, from;
-  uint32_t seat; /* unless there are many: of its process */
-  uint64_t bit;  /* of the step among those of its location, if there are no more than 64 */
+  uint32_t seat; /* of `from`; unless the view is wide, this is the process bit */
+  uint64_t bit;  /* the step's bit among those of its location; 0 beyond the first 64 */
 };
 
 struct present_process {
-  uint64_t steps; /* those of its location that are enabled, as bits; */
+  uint64_t steps; /* a bit for each enabled step of its location */
   uint32_t count; /* its enabled events */
 };
 
@@ -38,50 +39,53 @@ struct present {
   const struct ts_control *control;
   const struct conflict *conflict;
   struct budget *budget;
-  bool *alone; /* by location: no step conflicts with anything, ever */
+  bool *alone; /* by location: all its steps are local (local_steps.h) */
   struct present_finder *finder;
-  struct present_step *step; /* as control->of */
+  struct present_step *step; /* parallel to the lists of steps by action in ts_control */
   size_t n_steps;
-  bool is_still; /* each process is always where it is: transitions of a net */
+  bool is_still; /* no process ever moves, as with the transitions of a net */
   bool is_wide;  /* the sets of locations are longer than a word */
-  /* In a state: */
-  uint32_t stamp;                  /* of it */
-  uint32_t n_there;                /* processes that are; without many, of present_list() */
-  uint32_t *location;              /* by process; TS_NONE: it is not there */
+  /* The current state: */
+  uint32_t stamp;     /* identifies it */
+  uint32_t n_there;   /* live processes; unless wide or static, set by process_view_live() */
+  uint32_t *location; /* by process; TS_NONE: it is not live */
   struct present_process *process; /* by process */
-  uint32_t *guess; /* the processes at locations that are alone, the youngest first */
+  uint32_t *guess;                 /* the processes at local locations, youngest first */
   uint32_t n_guesses;
-  uint32_t *enabled;           /* by step: stamp of the state in which it was */
-  uint64_t *at;                /* where processes are, in the bits of conflict.h */
-  uint32_t *seat;              /* by bit, where a process is: its seat, if there are many */
-  uint64_t bar;                /* the seat of what a property looks at */
-  uint64_t all;                /* seats of the processes that are there, and */
-  uint64_t active;             /* of those who have an enabled event */
-  uint32_t who[PRESENT_SEATS]; /* by seat: the process */
-  uint32_t *there;             /* present_list() */
+  uint32_t *enabled; /* by step: the stamp of the last state in which it was enabled */
+  uint64_t *at;      /* the occupied locations, in the bits of conflict.h */
+  uint32_t *seat;    /* if wide: by occupied location bit, the process bit */
+  uint64_t bar;      /* the pseudo-process that visible steps depend on */
+  uint64_t all;      /* the live processes */
+  uint64_t active;   /* the processes that have an enabled event */
+  uint32_t who[PRESENT_SEATS]; /* by process bit */
+  uint32_t *there;             /* the result of process_view_live() */
 };
 
-/* False if the budget is exhausted; then it is to be closed, too. */
+/* False if the budget is exhausted; the view must be closed even then. */
 bool present_open(struct present *, const struct conflict *, struct budget *);
-void present_close(struct present *); /* not opened: nothing happens */
+void present_close(struct present *); /* accepts a zeroed view */
 
-/* A new state comes up. */
+/* Begins a new state, which invalidates all stamps. */
 static inline void present_begin(struct present *p) {
   p->stamp++;
 }
-/* Looks at it. No event of it is known yet. */
+/* Reads the processes and their locations from the state. No event is known to be enabled
+ * yet. */
 void present_look(struct present *, const uint8_t *row);
-/* These events are enabled in it. */
+/* Records that these events are enabled in the state. */
 void present_sees(struct present *, const struct ts_edge *, uint32_t n);
-/* The processes that are there, the youngest first. */
+/* Lists the live processes, youngest first unless the view is static, and sets n_live. */
 const uint32_t *present_list(struct present *);
 
-/* Whether processes have seats in this state. */
+/* True if every live process has a process bit, so that process sets can be computed. Never
+ * true of a static view. */
 static inline bool present_has_seats(const struct present *p) {
   return !p->is_still && (!p->is_wide || p->n_there < PRESENT_SEATS);
 }
 
-/* The seats of those who are at a location of a set. */
+/* The set of processes that are at a location of `set`, with `visible` if that has the visible
+ * bit. */
 static inline uint64_t present_at(const struct present *p, const uint64_t *set) {
   if (!p->is_wide)
     return set[0] & (p->at[0] | p->bar);

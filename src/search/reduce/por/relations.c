@@ -1,7 +1,7 @@
-/* relations.c - which steps are related to which. See relations.h.
+/* relations.c - allocates the relations and computes those of control flow. See relations.h.
  *
- * Steps that wait for all others are left out: they are no part of what may happen as long as
- * an enabled step of a set is not fired (docs/methods/por.md).
+ * Timeout steps are left out, because they cannot fire while a step of the chosen set stays
+ * enabled (docs/methods/por.md).
  */
 #include "search/reduce/por/relations.h"
 
@@ -9,7 +9,9 @@
 
 #include <string.h>
 
-enum { STEPS_MOST = 4096 }; /* of a model, for the rows take room for the square of it */
+enum {
+  STEPS_MOST = 4096
+}; /* with more steps there are no rows, since their size is quadratic */
 
 /* ---- memory ---- */
 
@@ -103,7 +105,8 @@ static bool waits(const struct ts_control *c, uint32_t step) {
   return c->step[step].flags & TS_STEP_WAITS;
 }
 
-/* What a step leads to: its place, and where processes begin that it starts. */
+/* Records that a step leads to its target, and to the initial location of each process that it
+ * may start. */
 static void add_into(struct related *r, uint32_t step) {
   const struct ts_control *c = r->control;
   bits_set(row_of(r, &r->into, c->step[step].to), step);
@@ -118,8 +121,8 @@ static bool contains(const struct related *r, const uint64_t *all, const uint64_
   return true;
 }
 
-/* From each location its steps, and what can be reached from where they lead: until nothing
- * is added any more. */
+/* Computes the steps reachable from each location, including those of started processes, by
+ * iterating to a fixed point or until the work budget is spent. */
 static void make_ahead(struct related *r) {
   const struct ts_control *c = r->control;
   const uint32_t n_targets = c->n_steps + c->starts.start[c->n_steps];
@@ -148,8 +151,8 @@ static void make_ahead(struct related *r) {
   }
 }
 
-/* The actions of each step, from the steps of each action. first_action[i + 1] is where those
- * of step i begin, and comes to where they end. */
+/* Inverts the steps of each action into the actions of each step, by a counting sort.
+ * first_action[i + 1] is the write cursor of step i, and so ends up at the end of its list. */
 static void make_actions(struct related *r) {
   const struct ts_rows *of = &r->control->of;
   for (uint32_t a = 0; a < r->shape->n_actions; a++)
@@ -162,7 +165,7 @@ static void make_actions(struct related *r) {
       r->action[r->first_action[of->item[i] + 1]++] = a;
 }
 
-/* Where each step waits for a message. */
+/* Fills in relations.channel. */
 static void find_channels(struct related *r) {
   const struct ts_control *c = r->control;
   for (uint32_t k = 0; k < c->n_steps; k++) {

@@ -2,18 +2,17 @@
  *
  * Valmari, "Stubborn sets for reduced state space generation" (1989), in the form of Laarman,
  * Pater, van de Pol and Hansen, "Guard-based partial-order reduction" (STTT 18, 2016), section
- * 3. Begins with an enabled step. For an enabled step in the set, all that does not accord with
- * it comes in; for one that is not, all that may make one condition true that is false: a
- * guard, or that its process is at the place. A process comes to a place by a step into it, and
- * before that by a step out of the place where it is; so either will do. Of several such sets
- * the one is taken that brings in the fewest enabled steps. What can never be reached from
- * where the processes are is left out of all this.
+ * 3. The closure starts from one enabled step. An enabled member adds all steps that do not
+ * accord with it. A disabled member adds the steps that can establish one unmet condition: a
+ * guard, or that its process is at the step's location. To get there, the process must both
+ * leave its current location and enter that one, so either set of steps will do. The condition
+ * that adds the fewest enabled steps is taken. Steps that are unreachable from the current
+ * locations are ignored.
  *
- * The rows of bits over all steps are made before the search (relations.c); a set is found with
- * some operations on words for each step in it. Tried from several enabled steps; each set has
- * to have fewer enabled ones than those before. A set into which a step comes that one was
- * tried from before is given up: it would be no better than that one. Why all this is enough,
- * with handshakes too: docs/methods/por.md.
+ * The relations are precomputed (relations.h), so each member costs a few operations on
+ * bitmaps. Several start steps are tried, and each new set must have fewer enabled steps than
+ * the last. A closure that meets an earlier start step is abandoned, as it is unlikely to be
+ * smaller. docs/methods/por.md has the proofs, which include rendezvous.
  */
 #include "search/reduce/por/stubborn.h"
 
@@ -22,10 +21,10 @@
 #include <string.h>
 
 enum {
-  SETS = 4,   /* kept in one state */
-  STARTS = 8, /* steps that sets are tried from, at most */
-  ROW = 5,    /* looks at steps that a row takes, beside its words */
-  DEAR = 64   /* a step that is enabled takes as much as this many that are not */
+  SETS = 4,   /* the most sets kept for one state */
+  STARTS = 8, /* the most start steps tried */
+  ROW = 5,    /* the cost of a row, in steps examined, apart from its words */
+  DEAR = 64   /* adding an enabled step costs as much as this many disabled ones */
 };
 
 struct stubborn {
@@ -33,27 +32,29 @@ struct stubborn {
   const struct ts_control *control;
   struct budget *budget;
   uint32_t words;
-  uint64_t *barred;  /* steps that no set may have while they are enabled: those that wait for
-                      * all others, and those that change what a property looks at */
+  /* Steps that no set may contain while they are enabled: timeouts, visible steps and those
+   * that close a cycle. */
+  uint64_t *barred;
   uint64_t *passive; /* receives of a rendezvous: they may fire without counting as enabled */
-  /* In a state: */
+  /* The current state: */
   const struct stubborn_state *state;
-  uint64_t *alive, *enabled, *set; /* steps that can be reached; are enabled; are in the set */
-  uint64_t *never;                 /* with one of these the set is no better than the best */
-  uint64_t *found;                 /* SETS sets */
-  uint32_t *
-      open; /* steps in the set: those that are enabled from the front, others from the back, */
-  uint32_t waiting; /* down to here */
-  uint32_t *left; /* by process: the set, by its number, that has all steps from where it is */
+  uint64_t *alive, *enabled, *set; /* `set` is the closure in progress */
+  uint64_t *never;                 /* a closure that meets one of these is abandoned */
+  uint64_t *found;                 /* the enabled steps of the SETS best sets */
+  uint32_t *open;   /* the members: enabled ones from the front, others from the back */
+  uint32_t waiting; /* the index of the disabled member that was added last */
+  uint32_t *left;   /* by process: the last closure to contain all its current steps */
   uint32_t number;
-  uint32_t n_enabled, n_all, least; /* in the set; in the state; in the best set */
+  /* enabled steps in the closure, the state and the best set */
+  uint32_t n_enabled, n_all, least;
   uint32_t n_found;
   uint64_t work;
 };
 
 /* ---- memory ---- */
 
-/* Sets of steps: barred, passive, alive, enabled, set, never, and those found. */
+/* The sets of steps in one allocation: forbidden, passive, reachable, enabled, set, stop,
+ * found. */
 enum { ROWS = 6 + SETS };
 
 static size_t rows_bytes(const struct stubborn *s) {
@@ -115,7 +116,7 @@ struct stubborn *stubborn_open(const struct related *related, const struct confl
   return s;
 }
 
-/* ---- closing a set ---- */
+/* ---- the closure ---- */
 
 static bool waits(const struct ts_control *c, uint32_t step) {
   return c->step[step].flags & TS_STEP_WAITS;
@@ -130,7 +131,7 @@ static const uint64_t *row_of(const struct stubborn *s, const struct related_row
   return related_row(s->related, rows, i);
 }
 
-/* A step has come into the set. */
+/* Puts a new member on the worklist. */
 static inline void add_one(struct stubborn *s, uint32_t step) {
   if (is_enabled(s, step))
     s->open[s->n_enabled++] = step;
@@ -138,7 +139,7 @@ static inline void add_one(struct stubborn *s, uint32_t step) {
     s->open[--s->waiting] = step;
 }
 
-/* Adds what can be reached of a row. False: the set becomes no better than the best. */
+/* Adds the reachable steps of a row. False if the closure is to be abandoned. */
 static bool add_row(struct stubborn *s, const uint64_t *row) {
   s->work += ROW + s->words;
   for (uint32_t w = 0; w < s->words; w++) {
@@ -154,7 +155,7 @@ static bool add_row(struct stubborn *s, const uint64_t *row) {
   return s->n_enabled < s->least;
 }
 
-/* What adding a row would take; `most` or more: it is no matter how much. */
+/* The cost of adding a row. Counting stops at `limit`. */
 static uint32_t cost_of(struct stubborn *s, const uint64_t *row, uint32_t most) {
   uint32_t cost = 0;
   s->work += ROW + s->words;
@@ -169,7 +170,7 @@ static uint32_t cost_of(struct stubborn *s, const uint64_t *row, uint32_t most) 
   return cost;
 }
 
-/* The cheapest row so far of those that would do. */
+/* The cheapest necessary enabling set so far. */
 struct choice {
   const uint64_t *row;
   uint32_t cost;
@@ -181,7 +182,7 @@ static void take_cheaper(struct stubborn *s, const uint64_t *row, struct choice 
     *best = (struct choice){row, cost};
 }
 
-/* The steps that lead away from where the process is; false: no less than this. */
+/* True if adding the steps out of location `at` costs less than `cost`. */
 static bool leaves_cheaper(const struct stubborn *s, uint32_t at, uint32_t cost) {
   const struct ts_control *c = s->control;
   uint32_t sum = 0;
@@ -191,6 +192,7 @@ static bool leaves_cheaper(const struct stubborn *s, uint32_t at, uint32_t cost)
   return sum < cost;
 }
 
+/* Adds the steps out of the process's current location `at`. Fails as add_row() does. */
 static bool add_leaving(struct stubborn *s, uint32_t at, uint32_t process) {
   const struct ts_control *c = s->control;
   s->left[process] = s->number;
@@ -205,7 +207,7 @@ static bool add_leaving(struct stubborn *s, uint32_t at, uint32_t process) {
   return s->n_enabled < s->least;
 }
 
-/* Adds what may enable a step that is not enabled. */
+/* Adds the cheapest necessary enabling set of a disabled step. Fails as add_row() does. */
 static bool add_enabling(struct stubborn *s, uint32_t step) {
   const struct ts_control *c = s->control;
   const struct ts_step *it = &c->step[step];
@@ -231,7 +233,7 @@ static bool add_enabling(struct stubborn *s, uint32_t step) {
   return add_row(s, row_of(s, filled ? &s->related->filled : &s->related->waits, step));
 }
 
-/* Adds what a step of the set makes necessary; false: it becomes no better than the best. */
+/* Adds the steps that a member requires. Fails as add_row() does. */
 static bool add_step(struct stubborn *s, uint32_t step) {
   const struct ts_step *it = &s->control->step[step];
   bool enabled = is_enabled(s, step), part = it->flags & TS_STEP_PART;
@@ -239,13 +241,14 @@ static bool add_step(struct stubborn *s, uint32_t step) {
   uint32_t row = enabled ? seen_step(s->state->seen, s->related, step) : step;
   if ((enabled || part) && !add_row(s, row_of(s, &s->related->meets, row)))
     return false;
-  if (enabled) /* and with it came the others of its location */
+  if (enabled) /* its row included the other steps of its location */
     s->left[it->process] = s->number;
   return (enabled && !part) || add_enabling(s, step);
 }
 
-/* The set that begins with a step; false: it is no better than the best. Steps that are enabled
- * come first, for these bring in others that are, so that it is found out soon. */
+/* Computes the closure of a step. False if it is abandoned or no better than the best. Enabled
+ * members are processed first, because they tend to add more enabled steps, so a bad closure
+ * fails early. */
 static bool close_from(struct stubborn *s, uint32_t step) {
   uint32_t enabled = 0, waiting = s->control->n_steps;
   memset(s->set, 0, s->words * sizeof *s->set);
@@ -285,7 +288,7 @@ static void look_at(struct stubborn *s) {
   s->work += state->n_there * (state->is_still ? 1 : s->words);
 }
 
-/* Keeps the set just closed, before those that are larger. */
+/* Puts the finished closure in front of the earlier, larger sets. */
 static void keep_set(struct stubborn *s) {
   size_t row = s->words;
   s->least = s->n_enabled;

@@ -1,7 +1,7 @@
 /* stubborn.h - stubborn sets of steps, by closure over guards.
  *
- * Finer than sets of processes (por.c), and dearer: a process may be in the set with some of
- * its steps only, and what a step conflicts with counts only as far as it can come to be.
+ * They are finer than process sets (por.c) and cost more. A set may contain only some steps of
+ * a process, and a conflicting step counts only if it is reachable from the current locations.
  */
 #ifndef CAIRN_SEARCH_REDUCE_POR_STUBBORN_H
 #define CAIRN_SEARCH_REDUCE_POR_STUBBORN_H
@@ -12,27 +12,27 @@
 
 struct stubborn;
 
-/* A state, as it is known where sets are looked for. */
+/* What the search for sets needs to know about a state. */
 struct stubborn_state {
-  struct seen *seen;        /* its guards */
-  const uint32_t *location; /* by process; TS_NONE: it is not there */
-  const uint32_t *there;    /* the processes that are */
+  struct seen *seen;        /* evaluates its guards */
+  const uint32_t *location; /* by process; TS_NONE: it is not live */
+  const uint32_t *there;    /* the live processes */
   uint32_t n_there;
-  const uint32_t *enabled; /* by step: `stamp` if it is */
+  const uint32_t *enabled; /* by step: `stamp` if it is enabled */
   uint32_t stamp;
-  bool is_still; /* all are always there, and nobody moves */
+  bool is_still; /* no process ever moves, starts or ends */
 };
 
-/* NULL if the budget is exhausted. Of too many steps nothing is made, and no set is found. */
+/* NULL if the budget is exhausted. If the relations have no rows, no set is ever found. */
 struct stubborn *stubborn_open(const struct related *, const struct conflict *,
                                struct budget *);
-void stubborn_close(struct stubborn *); /* NULL: nothing happens */
+void stubborn_close(struct stubborn *); /* accepts NULL */
 
-/* Looks for sets of a state, each better than those before, the best first: how many were
- * found. Adds to *work. */
+/* Finds a few stubborn sets of the state and returns how many. They are numbered by increasing
+ * count of enabled steps. Adds to *work. */
 uint32_t stubborn_find(struct stubborn *, const struct stubborn_state *, uint64_t *work);
-/* Takes the actions of set number `which` of those found last out of `leave`, which holds
- * all. */
+/* Clears in `skip` the actions of the enabled steps in set number `which` of the last
+ * search. */
 void stubborn_keep(const struct stubborn *, uint32_t which, uint64_t *leave);
 
 #endif
