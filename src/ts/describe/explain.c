@@ -1,4 +1,4 @@
-/* explain.c - from any ts to what its language has to say of a state. */
+/* explain.c - calls the front end's explanation functions for any ts, including a product. */
 #include "ts/describe/explain.h"
 
 #include "ts/product/product.h"
@@ -7,7 +7,7 @@ static const struct ts_explain *explain_of(const struct ts *ts) {
   return ts_notes(ts->shape)->explain;
 }
 
-/* What the language knows are states of the system, without the claim's. */
+/* Strips the claim's state, which the front end does not know. */
 static const uint8_t *system_state(const struct ts *ts, const uint8_t *state) {
   return ts->shape->product_of == NULL ? state : ts_product_system(state);
 }

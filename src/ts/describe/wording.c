@@ -1,4 +1,5 @@
-/* wording.c - from any ts to what its model says of a value, an event or a state. */
+/* wording.c - translates slots, events and states of a product for the model's print
+ * functions. */
 #include "ts/describe/wording.h"
 
 #include "ts/product/product.h"
