@@ -1,4 +1,5 @@
-/* claim_sccs.c - the components of an automaton, by Tarjan's algorithm (base/cut.h). */
+/* claim_sccs.c - finds the SCCs of a claim with Tarjan's algorithm (base/cut.h), and classifies
+ * them. */
 #include "ts/product/claim_sccs.h"
 
 #include "base/bits.h"
@@ -14,9 +15,9 @@ static uint64_t to_of(const void *context, uint64_t edge) {
   return claim->edge[edge].to;
 }
 
-/* What the edges inside of a component have. */
+/* The marks on the edges within one SCC. */
 struct inside {
-  uint64_t any, all; /* marks of some edge, and of each */
+  uint64_t any, all; /* their union and their intersection */
 };
 
 static uint32_t judge(struct inside in, uint64_t marks, bool has_edge) {

@@ -1,9 +1,10 @@
-/* claim_sccs.h - the components of an automaton, and which of their edges have all marks.
+/* claim_sccs.h - the strongly connected components (SCCs) of a claim, classified by their
+ * acceptance marks.
  *
- * A cycle of a product is a cycle of its automaton, so it stays within one component of that.
- * Where no edge inside has the marks there is no cycle to look for; where all have them any
- * cycle will do; only the others need to be searched twice (Černá and Pelánek, "Relating
- * hierarchy of temporal properties to model checking", MFCS 2003, section 4).
+ * A cycle of the product is also a cycle of the claim, so it stays within one SCC of the claim.
+ * If the edges of that SCC lack a mark, no cycle in it is accepting. If each edge has all
+ * marks, every cycle is. Only the remaining SCCs need a nested search (Černá and Pelánek,
+ * "Relating hierarchy of temporal properties to model checking", MFCS 2003, section 4).
  */
 #ifndef CAIRN_TS_PRODUCT_CLAIM_SCCS_H
 #define CAIRN_TS_PRODUCT_CLAIM_SCCS_H
@@ -13,17 +14,17 @@
 #include "base/arena.h"
 
 enum claim_part_marks {
-  CLAIM_PART_NONE, /* the edges inside do not have all marks, taken together */
-  CLAIM_PART_ALL,  /* each of them has all */
+  CLAIM_PART_NONE, /* the edges of the SCC, taken together, lack a mark */
+  CLAIM_PART_ALL,  /* each of its edges has all marks */
   CLAIM_PART_SOME
 };
 
 struct claim_part {
-  uint32_t part;  /* the same for all states of a component */
-  uint32_t marks; /* enum claim_part_marks */
+  uint32_t part;  /* the same for all states of an SCC */
+  uint32_t marks; /* enum claim_scc_marks */
 };
 
-/* By state, in the arena. NULL if the budget is exhausted. */
+/* Returns an array by state of the claim, in the arena. NULL if the budget is exhausted. */
 const struct claim_part *claim_parts(struct arena *, struct budget *, const struct claim *);
 
 #endif

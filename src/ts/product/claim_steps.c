@@ -1,21 +1,21 @@
-/* claim_steps.c - the step of a claim that has variables of its own.
+/* claim_steps.c - computes the steps of a claim that has its own variables.
  *
- * Its conditions read the variables of the claim beside those of the system, and what it does
- * changes them. So its step is no edge that is known beforehand: it is walked, in a copy of the
- * system's state, through the states that are left at once, and asks for a new letter in each.
- * Where several edges can be taken the walk goes back with the values that were there before;
- * the last one needs no way back, so that long loops take no room.
+ * The claim's conditions read its variables, and its edges change them, so its steps are not
+ * known in advance. They are found by a depth-first walk through the transient states, on a
+ * copy of the system's state, with a new letter in each. Where several edges are enabled, the
+ * walk backtracks and restores the variables. The last edge needs no backtracking and is
+ * followed in a loop, so long cycles take no stack space.
  *
- * A claim that never stops, or that could go on in too many ways, is a model error: of the
- * claim's faults the last two.
+ * A step that has too many paths, or never ends, is a model error. These are the last two of
+ * the claim's faults.
  */
 #include "ts/product/claim_steps.h"
 
 #include <string.h>
 
 enum {
-  MOST_STEPS = 100000, /* within one step of the claim */
-  MOST_DEPTH = 1000    /* choices */
+  MOST_STEPS = 100000, /* edges within one step of the claim */
+  MOST_DEPTH = 1000    /* nested nondeterministic choices */
 };
 
 struct walk {
@@ -30,7 +30,7 @@ struct walk {
 
 /* ---- variables ---- */
 
-/* By slot: whether a change of the claim may write it. */
+/* By slot: true if a change of the claim may write it. */
 static const bool *written(struct arena *arena, const struct ts_shape *s,
                            const struct claim *c) {
   bool *may = ARENA_ARRAY(arena, s->n_slots + (size_t)1, bool);
@@ -85,18 +85,20 @@ void product_own_put(const struct product_own *own, const uint8_t *value, uint8_
 
 /* ---- the walk ---- */
 
+/* Records a fault, unless there is one already. Always returns false. */
 static bool fail(const struct walk *w, uint32_t fault) {
   if (w->ways->fault == TS_NONE)
     w->ways->fault = fault;
   return false;
 }
 
-/* The last faults of the claim, which are not assertions. */
+/* Records a fault of the claim, counted from the end: 1 if the step never ends, 2 if it has too
+ * many paths. */
 static bool fail_itself(const struct walk *w, uint32_t last) {
   return fail(w, w->system->shape->n_faults + w->claim->n_faults - last);
 }
 
-/* Does what the edge does; *so_far goes on. False after a fault. */
+/* Executes an edge and extends the path *so_far with it. False after a fault. */
 static bool step(const struct walk *w, const struct claim_edge *e, struct claim_edge *so_far) {
   if (e->change != 0) {
     const uint32_t fault = w->code->change(w->system, w->work, w->length, e->change - 1);
@@ -111,7 +113,8 @@ static bool step(const struct walk *w, const struct claim_edge *e, struct claim_
   return true;
 }
 
-/* False: the claim goes on, or there was a fault. */
+/* If the path has reached a state that is not transient, records it, or a fault if there are
+ * too many. False if it must be extended further. */
 static bool stops(const struct walk *w, const struct claim_edge *so_far) {
   struct product_ways *ways = w->ways;
   if (so_far->to >= w->claim->n_stops)
@@ -123,6 +126,7 @@ static bool stops(const struct walk *w, const struct claim_edge *so_far) {
   return true;
 }
 
+/* Evaluates the atoms and counts one step. False after a fault. */
 static bool letter_of(struct walk *w, uint64_t *letter) {
   const struct claim *c = w->claim;
   uint32_t fault = TS_NONE;
@@ -134,7 +138,7 @@ static bool letter_of(struct walk *w, uint64_t *letter) {
   return w->steps++ < MOST_STEPS || fail_itself(w, 1);
 }
 
-/* From the state that `so_far` leads to. */
+/* Records all complete paths that begin with `so_far`. */
 static void go_on(struct walk *w, struct claim_edge so_far, uint32_t depth) {
   const struct claim *c = w->claim;
   uint8_t value[PRODUCT_OWN];

@@ -1,4 +1,7 @@
-/* claim_steps.h - what a claim with variables of its own can do in one step; see product.h. */
+/* claim_steps.h - the steps of a claim that has its own variables. See claim.h and product.h.
+ *
+ * One step of such a claim is a *path* of edges through transient states.
+ */
 #ifndef CAIRN_TS_PRODUCT_CLAIM_STEPS_H
 #define CAIRN_TS_PRODUCT_CLAIM_STEPS_H
 
@@ -7,40 +10,42 @@
 
 #include "base/arena.h"
 
-/* The most ways that one step may go, and the most bytes of variables. */
+/* The maximum number of paths from one state, and the maximum bytes of variables. */
 #define PRODUCT_WAYS 128u
 #define PRODUCT_OWN  256u
 
-/* The variables of a claim: parts of the system's state vector. */
+/* Where the variables of a claim lie in the system's state vector. */
 struct product_own {
   uint32_t n_parts, bytes;
-  const struct ts_range *part; /* bytes */
-  const struct ts_range *slot; /* the same as slots, ascending */
-  uint64_t changed;            /* their components, as struct ts_edge of the system has them */
+  const struct ts_range *part; /* as ranges of bytes */
+  const struct ts_range *slot; /* as ranges of slots, ascending */
+  uint64_t changed; /* their components, in the format of the system's ts_edge.changed */
 };
 
-/* Of the claim's changes, in the arena; NULL: it has no variables. There may be more bytes than
- * PRODUCT_OWN; then it can be used for nothing else. */
+/* Finds the variables that the claim's changes write, and allocates the result in the arena.
+ * NULL if the claim has no variables. The caller must check that `bytes` is at most
+ * PRODUCT_VAR_BYTES before it uses the functions below. */
 const struct product_own *product_own(struct arena *, const struct ts_shape *system,
                                       const struct claim *);
 
-/* The ways of one step, as edges: where each leads, its marks and its fault; `change` is 1 if
- * variables may have changed. Values are copied by product_own_put(). */
+/* The paths of one step. Each is summarised as an edge with its target, marks and fault, whose
+ * `change` is 1 if variables may have changed. value[i] holds the variables after path i, for
+ * product_vars_put(). */
 struct product_ways {
-  uint32_t n, fault; /* fault: of the product, or TS_NONE; then there are no ways */
+  uint32_t n, fault; /* `fault` is an index in the product, or TS_NONE; with a fault, n is 0 */
   struct claim_edge at[PRODUCT_WAYS];
   uint8_t value[PRODUCT_WAYS][PRODUCT_OWN];
 };
 
-/* Walks from a state of the claim on, for as long as it does not stop. `work` is a copy of the
- * system's state, which is spoilt. */
+/* Finds all paths from a state of the claim to the next state that is not transient. `work` is
+ * a copy of the system's state, and is overwritten. */
 void product_ways(const struct ts *system, const struct claim *, const struct product_own *,
                   uint32_t state, uint8_t *work, uint32_t length, struct product_ways *);
 
-/* Writes the variables as one way leaves them into a state of the system. */
+/* Writes the variables that one path produced into a state of the system. */
 void product_own_put(const struct product_own *, const uint8_t *value, uint8_t *state);
 
-/* Whether the letter is one that the edge reads. */
+/* True if the letter enables the edge. */
 static inline bool product_reads(const struct claim_edge *e, uint64_t letter) {
   for (uint32_t i = 0; i < e->n_cubes; i++)
     if ((letter & e->cube[i].yes) == e->cube[i].yes && (letter & e->cube[i].no) == 0)

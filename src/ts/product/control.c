@@ -1,14 +1,14 @@
-/* control.c - who moves from where in a product, for partial order reduction.
+/* control.c - the facts for partial order reduction in a product.
  *
- * If the claim does not count steps, runs of the system that differ by repeated letters, and in
- * the order of steps that change no letter, are the same to it. So the steps of the product are
- * those of the system; what the claim's atoms look at is watched, as properties are.
+ * A stutter-invariant claim cannot distinguish runs that differ only in repeated letters, or in
+ * the order of steps that change no atom. So the product uses the system's steps, and whatever
+ * the claim's atoms read becomes visible, as it is for properties.
  *
- * No event may be put off permanently. Whether one is must not depend on the state of the
- * claim, for then a run that the claim accepts might not be among those that are left
- * (docs/methods/por.md). So it is decided before the search: each process leaves out nothing
- * where it goes back, to a location that does not come later, or starts another process.
- * (Kurshan, Levin, Minea, Peled and Yenigün, "Static partial order reduction", TACAS 1998.)
+ * No event may be postponed forever. The proviso that ensures this must not depend on the
+ * claim's state, or the reduction could remove all accepting runs (docs/methods/por.md). It is
+ * therefore static: a step that jumps backward or starts a process is never in a reduced set.
+ * See cycle_proviso.c, and Kurshan, Levin, Minea, Peled and Yenigün, "Static partial order
+ * reduction", TACAS 1998.
  */
 #include "ts/product/shape.h"
 
@@ -22,7 +22,8 @@ static const struct ts_step *closing_steps(struct arena *arena, const struct ts_
   return step;
 }
 
-/* The step of a system that has ended is nobody's. */
+/* Extends the steps by action with an empty list for the stutter step, which belongs to no
+ * process. */
 static struct ts_rows more_actions(struct arena *arena, const struct ts_rows *of, uint32_t n) {
   uint32_t *start = ARENA_ARRAY(arena, n + (size_t)2, uint32_t);
   for (uint32_t a = 0; a <= n; a++)
@@ -31,7 +32,7 @@ static struct ts_rows more_actions(struct arena *arena, const struct ts_rows *of
   return (struct ts_rows){start, of->item};
 }
 
-/* What the properties look at, and the atoms of the claim. */
+/* Adds the accesses of the claim's atoms to the visible ones. */
 static void watch_atoms(struct arena *arena, struct ts_control *p, const struct claim *claim) {
   const uint32_t from = p->first_asked[claim->first_atom];
   const uint32_t n = p->first_asked[claim->first_atom + claim->n_atoms] - from;

@@ -27,7 +27,8 @@ struct closing {
 
 enum { NEW, OPEN, DONE };
 
-/* What a step does for certain, and what others must do then in a cycle of states. */
+/* If a step in a cycle of states is certain to make the access `does`, the cycle must also
+ * contain one of the accesses `needs`. */
 static const struct {
   unsigned does, needs;
 } pairs[] = {{TS_RECEIVE, TS_SEND | TS_WRITE},
@@ -37,7 +38,7 @@ static const struct {
 
 enum { PAIRS = sizeof pairs / sizeof *pairs };
 
-/* The one item to which a step does this for certain, or TS_NONE: it is not known which. */
+/* The item that a step is certain to access with this kind, or TS_NONE if none is known. */
 static uint32_t item_of(const struct ts_control *c, uint32_t step, unsigned way) {
   for (uint32_t i = c->first_touch[step]; i < c->first_touch[step + 1]; i++)
     if (c->touch[i].certain & way)
@@ -49,8 +50,9 @@ static bool is_cut(const struct ts_control *c, uint32_t step, uint32_t item, uin
   return item != TS_NONE && item_of(c, step, pairs[pair].does) == item;
 }
 
-/* Whether a process has a cycle of locations without a step that does what `pair` says to the
- * item (TS_NONE: any). Depth-first; next[l]: the step of l that comes next. */
+/* True if the process has a control cycle in which no step is certain to make the access
+ * pairs[pair].does to the item. With TS_NONE as the item, any cycle counts. This is a
+ * depth-first search, in which next[l] is the next step to try from location l. */
 static bool has_cycle(struct closing *d, uint32_t process, uint32_t item, uint32_t pair) {
   const struct ts_control *c = d->control;
   const struct ts_process *p = &c->process[process];
@@ -84,7 +86,7 @@ static bool has_cycle(struct closing *d, uint32_t process, uint32_t item, uint32
   return false;
 }
 
-/* Whether all processes are covered that may do one of these to the item. */
+/* True if every process that may access the item with one of these kinds is covered. */
 static bool others_are_covered(const struct closing *d, uint32_t item, unsigned ways) {
   const struct ts_control *c = d->control;
   for (uint32_t s = 0; s < c->n_steps; s++)
@@ -95,7 +97,8 @@ static bool others_are_covered(const struct closing *d, uint32_t item, unsigned 
   return true;
 }
 
-/* Whether a process moves in no cycle of states without one that is covered. */
+/* True if the process needs no marks: it has no control cycle, or each one needs a move of a
+ * covered process. */
 static bool is_covered(struct closing *d, uint32_t process) {
   const struct ts_control *c = d->control;
   const struct ts_process *p = &c->process[process];
@@ -111,6 +114,7 @@ static bool is_covered(struct closing *d, uint32_t process) {
   return false;
 }
 
+/* Marks the steps of a process that may lead backward. */
 static void close_process(struct ts_step *step, const struct ts_control *c, uint32_t process) {
   for (uint32_t i = 0; i < c->n_steps; i++)
     if (step[i].process == process &&
@@ -118,8 +122,8 @@ static void close_process(struct ts_step *step, const struct ts_control *c, uint
       step[i].flags |= TS_STEP_CLOSES;
 }
 
-/* Each process that is covered is so by those before it; if no other is, one more goes by its
- * own steps. */
+/* Covers as many processes as possible through those that are already covered. Whenever that
+ * makes no progress, it marks the backward steps of one more process. */
 void product_close(struct arena *arena, const struct ts_control *c, struct ts_step *step) {
   struct closing d = {.control = c,
                       .visit = ARENA_ARRAY(arena, c->n_locations + (size_t)1, uint32_t),

@@ -1,11 +1,10 @@
-/* product.c - the behaviour of a product: a Büchi automaton beside a transition system.
+/* product.c - the next-state functions of the product of a system and a Büchi automaton.
  *
- * The system writes each of its rows to where a row of the product ends, after the first
- * PRODUCT_BYTES of it. So where one edge of the automaton reads the state, as is most frequent,
- * all is in place. Else each row becomes as many as there are such edges: they are copied from
- * the last to the first, each to a place that is no earlier, so that nothing is overwritten
- * that is still needed. Where the room ends between two copies of one row, that row is made
- * again by the next call.
+ * The system writes each successor directly into a row of the product, after the first
+ * PRODUCT_BYTES. Usually just one edge of the automaton is enabled, and nothing is copied.
+ * Otherwise each row is replicated once for each enabled edge. Rows are copied from last to
+ * first, never to a lower index, so none is overwritten while it is still needed. If the batch
+ * fills up between two copies of a row, the next call generates that row again.
  */
 #include "ts/product/product.h"
 
@@ -22,7 +21,7 @@ struct product {
   struct arena *arena;
   const struct product_own *own; /* the claim's variables, or NULL */
   uint32_t most_edges;
-  uint32_t ended; /* the action of a system that has ended */
+  uint32_t ended; /* the action number of the stutter step */
 };
 
 /* One call of successors(). */
@@ -33,9 +32,9 @@ struct step {
   uint32_t length;            /* of the system's state */
   struct ts_batch *out;
   uint32_t state_of_claim;
-  const struct claim_edge *way;    /* edges of the claim's state; or ways of its step, */
-  const struct product_ways *ways; /* with the values of its variables; NULL: it has none */
-  const uint16_t *edge;            /* those that can be taken, by their place */
+  const struct claim_edge *way; /* the edges of the claim's state, or the paths of its step */
+  const struct product_ways *ways; /* for a claim with variables; otherwise NULL */
+  const uint16_t *edge;            /* indices in `claim_edge` of the enabled ones, ascending */
   uint32_t n_edges;
 };
 
@@ -73,8 +72,9 @@ static const struct claim_edge *edge_of(const struct product *p, uint32_t state,
   return &p->automaton->edge[p->automaton->first[state] + k];
 }
 
-/* ---- what the automaton reads ---- */
+/* ---- the automaton's edges ---- */
 
+/* Writes the indices of the state's edges that the letter enables, and returns their number. */
 static uint32_t readable_edges(const struct product *p, uint32_t state, uint64_t letter,
                                uint16_t *edge) {
   const uint32_t n = p->automaton->first[state + 1] - p->automaton->first[state];
@@ -85,7 +85,7 @@ static uint32_t readable_edges(const struct product *p, uint32_t state, uint64_t
   return found;
 }
 
-/* The ways of a claim with variables. */
+/* Computes the paths of a claim with variables, on a copy of the system's state. */
 static void walk(const struct product *p, const uint8_t *state, uint32_t length,
                  struct product_ways *ways) {
   uint8_t work[TS_MAX_BYTES];
@@ -108,12 +108,13 @@ static uint64_t product_marks(const struct ts *ts, const uint8_t *state, uint32_
 
 /* ---- successors ---- */
 
-/* Row i after those that are there. */
+/* Row i of the free part of the batch. */
 static uint8_t *row_at(const struct step *s, uint32_t i) {
   return s->out->rows + (s->out->n + (size_t)i) * s->out->stride;
 }
 
-/* Row i, which has the system's part and event, becomes one of the product, by edge k. */
+/* Turns free row i, which holds a successor of the system, into one of the product by edge
+ * k. */
 static inline void finish_row(const struct step *s, uint32_t i, uint32_t k) {
   const struct product *p = s->p;
   const struct claim_edge *way = &s->way[k];
@@ -122,7 +123,8 @@ static inline void finish_row(const struct step *s, uint32_t i, uint32_t k) {
   put_claim(row, way->to);
   edge->event.choice = edge->event.choice * p->most_edges + k;
   edge->length += PRODUCT_BYTES;
-  if (way->fault > 0 && edge->kind != TS_MODEL_ERROR) { /* the claim is asked first */
+  /* the claim moves first, so its assertion takes precedence */
+  if (way->fault > 0 && edge->kind != TS_MODEL_ERROR) {
     edge->kind = TS_ASSERTION;
     edge->fault = p->system->shape->n_faults + way->fault - 1;
   }
@@ -134,7 +136,7 @@ static inline void finish_row(const struct step *s, uint32_t i, uint32_t k) {
       edge->changed << 1 | (edge->changed & UINT64_C(1) << 63) | (way->to != s->state_of_claim);
 }
 
-/* Makes row `to` from the system's row `from`, which is no later. */
+/* Makes product row `to` from system row `from` and edge k, where from <= to. */
 static void put_row(const struct step *s, uint32_t from, uint32_t to, uint32_t k) {
   if (to != from) {
     memcpy(row_at(s, to) + PRODUCT_BYTES, row_at(s, from) + PRODUCT_BYTES,
@@ -144,7 +146,8 @@ static void put_row(const struct step *s, uint32_t from, uint32_t to, uint32_t k
   finish_row(s, to, k);
 }
 
-/* Rows of the system into the free part of the batch, at most `most`. */
+/* Lets the system write at most `max` successors to the free part of the batch, without adding
+ * them to it. Returns the result of the system's successors(). */
 static int32_t ask(const struct step *s, struct ts_event *cursor, const uint64_t *skip,
                    uint32_t most, uint32_t *found) {
   struct ts_batch *out = s->out;
@@ -159,7 +162,8 @@ static int32_t ask(const struct step *s, struct ts_event *cursor, const uint64_t
   return answer;
 }
 
-/* All copies of the system's rows. */
+/* Pairs each of the system's `found` rows with each enabled edge, and adds them to the
+ * batch. */
 static void multiply(const struct step *s, uint32_t found) {
   struct ts_batch *out = s->out;
   if (s->n_edges == 1)
@@ -172,8 +176,8 @@ static void multiply(const struct step *s, uint32_t found) {
   out->n += found * s->n_edges;
 }
 
-/* Copies of the system's one row by the edges from place `from` on, as far as there is room.
- * The place of the first that found none, or n_edges. */
+/* Pairs one row of the system with the enabled edges from index `from` on, until the batch is
+ * full. Returns the index of the first edge that did not fit, or n_edges. */
 static uint32_t multiply_part(const struct step *s, uint32_t from) {
   struct ts_batch *out = s->out;
   const uint32_t left = out->capacity - out->n;
@@ -184,7 +188,7 @@ static uint32_t multiply_part(const struct step *s, uint32_t from) {
   return to;
 }
 
-/* The step of a system that has ended: its row is the state itself. */
+/* Writes the system's row for the stutter step, which is the unchanged state. */
 static void put_ended(const struct step *s) {
   struct ts_batch *out = s->out;
   memcpy(row_at(s, 0) + PRODUCT_BYTES, ts_product_system(s->state),
@@ -192,7 +196,7 @@ static void put_ended(const struct step *s) {
   out->edge[out->n] = (struct ts_edge){.event = {s->p->ended, 0}, .length = s->length};
 }
 
-/* The first place among the readable edges that is k or later. */
+/* The index of the first enabled edge whose number is at least k, or n_edges. */
 static uint32_t place_from(const struct step *s, uint32_t k) {
   uint32_t j = 0;
   while (j < s->n_edges && s->edge[j] < k)
@@ -200,7 +204,8 @@ static uint32_t place_from(const struct step *s, uint32_t k) {
   return j;
 }
 
-/* Whether the system can do nothing at all, whatever is left out. There is room for a row. */
+/* Sets *ended if the system has no event, not even a skipped one. The batch must have a free
+ * row. Returns 2 if a stop was requested, and otherwise 0. */
 static int32_t has_ended(const struct step *s, bool *ended) {
   struct ts_event cursor = {0, 0};
   uint32_t found;
@@ -213,6 +218,7 @@ static bool is_skipped(const uint64_t *skip, uint32_t action) {
   return skip != NULL && (skip[action / 64] >> action % 64 & 1) != 0;
 }
 
+/* Appends the stutter steps, if the system has no event. Returns what successors() does. */
 static int32_t end_steps(const struct step *s, struct ts_event *cursor, const uint64_t *skip) {
   const uint32_t action = s->p->ended;
   bool ended;
@@ -236,7 +242,8 @@ static int32_t end_steps(const struct step *s, struct ts_event *cursor, const ui
   return 1;
 }
 
-/* Events of the system from the cursor on; *any: there was one. */
+/* Appends the events in which the system moves, starting at the cursor, and sets *any if there
+ * is one. Returns what successors() does. */
 static int32_t system_steps(const struct step *s, struct ts_event *cursor, const uint64_t *skip,
                             bool *any) {
   struct ts_batch *out = s->out;
@@ -264,7 +271,7 @@ static int32_t system_steps(const struct step *s, struct ts_event *cursor, const
     if (found == 0)
       continue;
     if (event.action != wanted.action || event.choice != wanted.choice)
-      from = 0; /* the one that was interrupted is not wanted */
+      from = 0; /* the event at the cursor was skipped or does not exist */
     const uint32_t to = multiply_part(s, from);
     from = 0;
     if (to < s->n_edges) {
@@ -275,7 +282,8 @@ static int32_t system_steps(const struct step *s, struct ts_event *cursor, const
   return 0;
 }
 
-/* The claim cannot read the state: one event, an error, at the end of the order of events. */
+/* Appends the only event of a state in which the claim raises a model error. It has the action
+ * number of the stutter step, which comes last. */
 static int32_t put_fault(const struct product *p, struct ts_event *cursor, const uint64_t *skip,
                          uint32_t fault, struct ts_batch *out) {
   if (is_skipped(skip, p->ended))
@@ -289,7 +297,7 @@ static int32_t put_fault(const struct product *p, struct ts_event *cursor, const
   return 0;
 }
 
-/* All successors, once it is known what the claim can do. */
+/* Appends all successors, given the enabled edges of the claim. */
 static int32_t steps_of(const struct step *s, struct ts_event *cursor, const uint64_t *skip) {
   bool any = false;
   if (s->n_edges == 0)
@@ -302,7 +310,7 @@ static int32_t steps_of(const struct step *s, struct ts_event *cursor, const uin
   return any || s->p->automaton->ends ? 0 : end_steps(s, cursor, skip);
 }
 
-/* A claim with variables: its ways take the place of its edges. */
+/* The successors for a claim with variables, whose paths take the role of its edges. */
 static int32_t walked_successors(struct step s, struct ts_event *cursor, const uint64_t *skip) {
   struct product_ways ways;
   uint16_t edge[PRODUCT_WAYS];
@@ -345,7 +353,7 @@ static int32_t product_successors(const struct ts *ts, const uint8_t *state, uin
   return steps_of(&s, cursor, skip);
 }
 
-/* ---- the rest of the door ---- */
+/* ---- the other functions of the interface ---- */
 
 static uint32_t product_initial(const struct ts *ts, uint32_t which, uint8_t *row) {
   const struct product *p = product_of(ts);
@@ -357,7 +365,7 @@ static uint32_t product_initial(const struct ts *ts, uint32_t which, uint8_t *ro
   return length + PRODUCT_BYTES;
 }
 
-/* The system's properties, then that the claim is in no state that is an error. */
+/* Checks the system's properties, and then that the claim is not in an error state. */
 static uint32_t product_violated(const struct ts *ts, const uint8_t *state, uint32_t length,
                                  uint32_t from, uint32_t *fault) {
   const struct product *p = product_of(ts);
@@ -388,7 +396,8 @@ static uint32_t product_steps(const struct ts *ts, const uint8_t *state, uint32_
                                    event, action, capacity);
 }
 
-/* Only the automaton stops a product, and that is no deadlock. */
+/* A product state has no events only if the automaton rejects the run, which is not a
+ * deadlock. */
 static int32_t product_ends(const struct ts *ts, const uint8_t *state, uint32_t length) {
   (void)ts;
   (void)state;

@@ -1,20 +1,20 @@
-/* product.h - a decorator that runs a Büchi automaton beside a transition system.
+/* product.h - the synchronous product of a transition system and a Büchi automaton, as a
+ * decorator.
  *
- * A state of the product is a state of the system with one of the automaton in front. In one
- * step the automaton reads the state that the system is in, and the system moves; so runs of
- * the product that pass all marks again and again are runs of the system whose sequence of
- * states the automaton accepts. A system that has come to its end stays there, and the
- * automaton goes on reading its last state: this step is one more action, the last one.
+ * A product state is the automaton's state followed by the system's. In each step the automaton
+ * reads the system's current state, and the system moves. A run of the product that passes all
+ * marks infinitely often is thus a run of the system that the automaton accepts. If the system
+ * has no event, it stays in its state and the automaton keeps reading that. This *stutter step*
+ * is an extra action, numbered last.
  *
- * The actions of the system keep their numbers, and its slots and components move up by one:
- * slot and component 0 are the automaton's. Of an event, choice / edges is the choice of the
- * system, and the remainder the edge of the automaton, counted among those of its state, where
- * `edges` is the most that one state has.
+ * The system's actions keep their numbers. Its slots and components move up by one, because
+ * slot 0 and component 0 are the automaton's. An event's choice is c * E + k, where c is the
+ * system's choice, k is the index of the automaton's edge among those of its state, and E is
+ * product_max_edges().
  *
- * What the automaton reads are atoms of the system. Where one has no value, the product has one
- * event, a model error. The properties of the system are the product's as well; if states of
- * the claim are errors, one more comes after them, which they violate. Of the faults those of
- * the claim come last.
+ * The automaton reads atoms of the system. If one cannot be evaluated, the product state has a
+ * single event, which is a model error. The product has the system's properties, followed by
+ * one more if the claim has error states. The claim's faults are numbered after the system's.
  */
 #ifndef CAIRN_TS_PRODUCT_PRODUCT_H
 #define CAIRN_TS_PRODUCT_PRODUCT_H
@@ -24,22 +24,22 @@
 
 #include "base/budget.h"
 
-/* The most edges that one state of an automaton may have. */
+/* The maximum number of edges from one state of an automaton. */
 #define PRODUCT_EDGES 1024u
 
-/* The system and the automaton must outlive it. NULL, with a reason in *why, if the budget is
- * exhausted or the automaton has too many edges. */
+/* The system and the automaton must outlive the product. NULL, with a reason in *why, if the
+ * budget is exhausted or the automaton has too many edges or variables. */
 struct ts *ts_product_open(const struct ts *system, const struct claim *, struct budget *,
                            const char **why);
 void ts_product_close(struct ts *);
 
-/* Of a state of the product: the automaton's state, and the system's state in it. */
+/* The two parts of a product state: the automaton's state and the system's. */
 uint32_t ts_product_state(const uint8_t *state);
 const uint8_t *ts_product_system(const uint8_t *state);
 
 /* The system of a product. */
 const struct ts *ts_product_model(const struct ts *product);
-/* Whether atom i of the claim holds in a state of the product; *fault as of ts_code.letter. */
+/* True if atom i of the claim holds in a product state. Sets *fault as ts_code.letter does. */
 bool ts_product_atom(const struct ts *product, const uint8_t *state, uint32_t length,
                      uint32_t i, uint32_t *fault);
 

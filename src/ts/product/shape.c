@@ -1,8 +1,8 @@
-/* shape.c - the facts of a product.
+/* shape.c - builds the shape of a product.
  *
- * Everything that names a slot or a component of the system is copied and moved up by one.
- * Every action reads all there is, for what the atoms read is not known, and changes the state
- * and the variables of the automaton besides what it changes in the system.
+ * Everything that refers to a slot or component of the system is copied and renumbered by one.
+ * Every action reads all slots, because the shape does not say which ones the atoms read. It
+ * writes what it writes in the system, and also the automaton's state and variables.
  */
 #include "ts/product/shape.h"
 
@@ -12,7 +12,7 @@
 
 #define COPY(arena, from, n) copy((arena), (from), (n), sizeof *(from))
 
-/* A copy with room for one more before and one after; gives the place of the first. */
+/* Copies an array to index 1 of a new one, which has a spare element at each end. */
 static void *copy(struct arena *arena, const void *from, size_t n, size_t size) {
   char *to = arena_array(arena, n + 2, size);
   if (n > 0)
@@ -30,7 +30,7 @@ uint32_t product_most_edges(const struct claim *a) {
   return most;
 }
 
-/* Models with different automata must not be taken for one another. */
+/* Mixes the automaton into the model's hash, so that products with different claims differ. */
 static uint64_t hash_of(uint64_t hash, const struct claim *a) {
   const uint32_t head[] = {a->n_states, a->initial, a->n_marks, a->n_atoms};
   for (size_t i = 0; i < sizeof head / sizeof head[0]; i++) {
@@ -85,7 +85,7 @@ static void make_slots(struct arena *arena, struct ts_shape *p, const struct ts_
   p->n_components++;
 }
 
-/* The system's, and the step of a system that has ended. */
+/* The system's actions, followed by the stutter step. */
 static void make_actions(struct arena *arena, struct ts_shape *p, const struct ts_shape *s) {
   static const struct ts_mover ended = {.name = "claim", .text = "(the system has ended)"};
   struct ts_action *action = ARENA_ARRAY(arena, s->n_actions + 1u, struct ts_action);
@@ -102,7 +102,8 @@ static void make_actions(struct arena *arena, struct ts_shape *p, const struct t
   p->n_actions++;
 }
 
-/* Group 0 is all slots; the system's groups follow; the last one is the claim's variables. */
+/* Group 0 has all slots. The system's groups follow, and then one for the claim's variables, if
+ * any. */
 static void make_groups(struct arena *arena, struct ts_shape *p, const struct ts_shape *s,
                         const struct product_own *own) {
   const uint32_t n = s->n_groups == 0 ? 0 : s->group_start[s->n_groups];
@@ -174,6 +175,7 @@ static void make_notes(struct arena *arena, struct ts_shape *p, const struct ts_
   p->notes = notes;
 }
 
+/* Appends the claim's faults, and a property for its error states. */
 static void make_errors(struct arena *arena, struct ts_shape *p, const struct ts_shape *s,
                         const struct claim *a) {
   if (a->is_error != NULL) {

@@ -1,4 +1,4 @@
-/* shape.h - the facts of a product; see product.h. */
+/* shape.h - builds the shape and the control facts of a product. See product.h. */
 #ifndef CAIRN_TS_PRODUCT_SHAPE_H
 #define CAIRN_TS_PRODUCT_SHAPE_H
 
@@ -12,20 +12,22 @@
 /* Bytes of the automaton's state, in front of the system's. */
 #define PRODUCT_BYTES 8u
 
-/* The most edges that one state of the automaton has; at least 1. */
+/* The maximum number of edges from one state of the automaton, at least 1. For a claim with
+ * variables it is PRODUCT_PATHS. */
 uint32_t product_most_edges(const struct claim *);
 
-/* control.c: who moves from where in the product; NULL: it is not known, or no use. */
+/* control.c: the product's facts for partial order reduction. NULL if the system has none, or
+ * the claim is not stutter-invariant. */
 const struct ts_control *product_control(struct arena *, const struct ts_shape *system,
                                          const struct claim *);
 
-/* cycle_proviso.c: gives some of the control's steps, of which `step` is a copy, the flag
- * TS_STEP_CLOSES. */
+/* cycle_proviso.c: sets TS_STEP_CLOSES_CYCLE in enough steps to cut every cycle. The last
+ * argument is a writable copy of the control's steps. */
 struct ts_control;
 struct ts_step;
 void product_close(struct arena *, const struct ts_control *, struct ts_step *);
 
-/* In the arena; refers to the system's shape and to what it is given. */
+/* The result is in the arena. It refers to the arguments, which must outlive it. */
 struct ts_shape *product_shape(struct arena *, const struct ts_shape *system,
                                const struct claim *, const struct product_own *,
                                const struct claim_part *);
