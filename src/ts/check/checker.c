@@ -1,5 +1,4 @@
-/* checker.c - what the files of the self-check share: complaining, and asking the model.
- */
+/* checker.c - helpers of the self-check that record complaints and list successors. */
 #include "ts/check/checker.h"
 
 #include <stdarg.h>

@@ -1,4 +1,4 @@
-/* checker.h - the self-check, for its own files. See self_check.c. */
+/* checker.h - data and helpers that the files of the self-check share. See self_check.c. */
 #ifndef CAIRN_TS_CHECK_CHECKER_H
 #define CAIRN_TS_CHECK_CHECKER_H
 
@@ -7,7 +7,7 @@
 #include <pthread.h>
 #include <string.h>
 
-#define CHECK_SEEN   8 /* states and values that are remembered */
+#define CHECK_SEEN   8 /* states kept as a source of slot values */
 #define CHECK_LENGTH 640
 
 struct check {
@@ -20,36 +20,38 @@ struct check {
   pthread_mutex_t mutex;
   uint64_t random;
   uint32_t next_slot;
-  uint64_t untested;       /* times that memory ran out */
-  struct list here, there; /* successors of the state, and of an altered one */
+  uint64_t untested;       /* how often memory ran out */
+  struct list here, there; /* successors of the state, and of an altered copy */
   uint8_t *altered, *row;
   uint8_t *seen; /* CHECK_SEEN states */
   uint32_t seen_length[CHECK_SEEN], n_seen;
-  uint8_t *covered;          /* per byte of a state: 1 if some slot has it */
-  uint8_t *given;            /* per slot: 1 if it says what is there; never altered */
+  uint8_t *covered;          /* by byte of a state: 1 if it belongs to a slot */
+  uint8_t *given;            /* by slot: 1 if it decides which variables exist; never altered */
   uint64_t *skip;            /* bitmap of actions */
-  const struct ts_code *now; /* the inner code during one examination */
+  const struct ts_code *now; /* the inner code, fixed while one state is checked */
   char complaint[CHECK_LENGTH];
 };
 
-/* Remembers the first complaint; false, for the caller to return. */
+/* Records a complaint, unless there is one already. Always returns false. */
 bool check_complain(struct check *, const struct ts_event *, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 /* Appends the values of a state to the sentence in `text`, as far as they fit. */
 void check_append_state(const struct ts_shape *, const uint8_t *state, char *text, size_t size);
-/* Returns the name that it wrote. */
+/* Writes the name of a slot to `name`, and returns that. */
 const char *check_slot_name(const struct check *, uint32_t slot, char name[160]);
-/* All successors of a state but for those of the actions skipped; false: memory ran out, which
- * is counted, or a batch is wrong, which is complained about. */
+/* Lists the successors of a state, omitting the actions in `skip`. False if memory ran out,
+ * which is counted, or if a batch is malformed, which is a complaint. */
 bool check_fill(struct check *, struct list *, const uint8_t *state, uint32_t length,
                 const uint64_t *skip);
 
-/* Do the actions do here what they do in states that differ where they do not read? The
- * successors are in check->here. False after a complaint, or if memory ran out. */
+/* Tests that actions behave the same when slots outside their read sets are altered. The
+ * state's successors must be in check->original. False after a complaint, or if memory ran
+ * out. */
 bool check_reads(struct check *, const uint8_t *state, uint32_t length);
-/* Does the model, if it goes backward, come back to the state from its successors? The same. */
+/* Tests that the state is a predecessor of each of its successors, if the model computes
+ * predecessors. Otherwise like check_reads(). */
 bool check_backward(struct check *, const uint8_t *state, uint32_t length);
-/* Keeps a sample of all states seen so far: each is as likely to be in it. */
+/* Offers a state to the sample, in which every state seen so far is equally likely to be. */
 void check_remember(struct check *, const uint8_t *state, uint32_t length);
 
 static inline int check_compare(struct ts_event a, struct ts_event b) {

@@ -1,9 +1,9 @@
-/* diamond.c - a decorator that does not trust the independence of actions.
+/* diamond.c - a decorator that tests the independence relation.
  *
- * What is tested is the diamond of Bosnacki, Elkind, Genest and Peled, "On commutativity
- * based edge lean search", section 2, as printed there, and beyond it that the second
- * event has the same fault in both places: on this rests that reductions lose no error.
- * Slow on purpose: every successor is expanded, and of every pair the other way.
+ * It tests the diamond property exactly as Bosnacki, Elkind, Genest and Peled define it in "On
+ * commutativity based edge lean search", section 2. It also tests that the second event has the
+ * same fault in both orders, without which a reduction could lose errors. It is simple rather
+ * than fast: it expands every successor, and fires every pair in the opposite order.
  */
 #include "ts/check/diamond.h"
 
@@ -23,9 +23,10 @@ struct diamond {
   struct forward forward;
   struct budget *budget;
   struct independence *independence;
-  struct list here, then, other; /* successors of the state, of one of them, of another */
-  uint64_t pairs, untested;      /* untested: states */
-  bool short_of_memory;          /* while the state in hand was tested */
+  /* Successors of the state, of one of those, and of another one for the opposite order. */
+  struct list here, then, other;
+  uint64_t pairs, untested; /* `untested` counts states */
+  bool short_of_memory;     /* while the current state was tested */
   char complaint[LENGTH];
 };
 
@@ -52,7 +53,8 @@ static bool fill(struct diamond *d, struct list *list, const uint8_t *state, uin
   return fine;
 }
 
-/* Whether action `first` leads from row `i` of here to the same state as row `j` of then. */
+/* True if action `first` leads from row i of d->here to row j of d->then, or if memory ran
+ * out. */
 static bool closes(struct diamond *d, uint32_t i, uint32_t first, uint32_t j) {
   const struct ts_edge *goal = &d->then.batch.edge[j];
   if (!fill(d, &d->other, list_row(&d->here, i), d->here.batch.edge[i].length))
@@ -67,7 +69,8 @@ static bool closes(struct diamond *d, uint32_t i, uint32_t first, uint32_t j) {
   return false;
 }
 
-/* Row j of then follows an event of `first`: the other way there. */
+/* Row j of d->then is reached by action `first` and a second event. Checks the opposite
+ * order. */
 static void check_pair(struct diamond *d, const uint8_t *state, uint32_t first, uint32_t j) {
   const struct ts_edge *second = &d->then.batch.edge[j];
   bool enabled = false, same = false;

@@ -1,13 +1,14 @@
-/* merge_dead.c - a decorator that does not trust what is said of quiet steps and dead
- * variables.
+/* merge_dead.c - a decorator that tests the facts about local steps and dead variables.
  *
- * A quiet step: after any event of another process, the same steps of this one are enabled as
- * before, and both orders lead to the same state. The step ends, and under fairness it leaves
- * the same other processes enabled.
+ * A *local* step is one that statement merging may join to its predecessor. After any event of
+ * another process, the same local steps must be enabled as before, and both orders must lead to
+ * the same state. The step must terminate, and under fairness it must leave the same other
+ * processes enabled.
  *
- * A dead variable: in the state with other
- * values of all that is dead there, the same events are enabled, have the same faults, and lead
- * to states that are equal but for what is dead then. Slow on purpose.
+ * If the *dead* variables of a state get random values, the same events must be enabled, have
+ * the same faults, and lead to states that differ only in variables that are dead there.
+ *
+ * The tests are simple rather than fast.
  */
 #include "ts/check/merge_dead.h"
 
@@ -26,13 +27,14 @@ struct facts {
   struct forward forward;
   const struct ts_facts *facts;
   struct budget *budget;
-  struct list here, then, other; /* successors of the state, of one of them, of another */
+  /* Successors of the state, of one of those, and of another one for the opposite order. */
+  struct list here, then, other;
   uint8_t *altered, *left, *right;
   uint64_t *skip;   /* a bit per action */
   uint8_t *endless; /* a byte per statement */
   const struct ts_fault *failure;
   uint64_t random, tested, untested;
-  bool short_of_memory; /* while the state in hand was tested */
+  bool short_of_memory; /* while the current state was tested */
   char complaint[LENGTH];
 };
 
@@ -68,13 +70,13 @@ static void complain(struct facts *f, const char *what, uint32_t action, const u
   check_append_state(shape, state, f->complaint, LENGTH);
 }
 
-/* ---- quiet steps ---- */
+/* ---- local steps ---- */
 
 static bool is_of(const struct ts_quiet *q, const struct ts_edge *edge) {
   return edge->event.action - q->first < q->n;
 }
 
-/* Events of the process in a list: the same ones in both? */
+/* True if both lists have the same events of these local steps. */
 static bool same_events(const struct ts_quiet *q, const struct list *a, const struct list *b) {
   uint32_t i = 0, k = 0;
   for (;;) {
@@ -91,8 +93,8 @@ static bool same_events(const struct ts_quiet *q, const struct list *a, const st
   }
 }
 
-/* Whether row j of then, a step of the process after the action `first`, is reached in the
- * other order as well. */
+/* Row j of f->then is reached by action `first` and then a local step. True if the opposite
+ * order reaches it too, or if memory ran out. */
 static bool closes(struct facts *f, uint32_t first, uint32_t j) {
   const struct ts_edge *goal = &f->then.batch.edge[j];
   for (uint32_t i = 0; i < f->here.batch.n; i++) {
@@ -120,7 +122,7 @@ static size_t endless_bytes(const struct ts_shape *shape) {
   return ts_notes(shape)->n_statements + (size_t)1;
 }
 
-/* Fires the quiet steps alone, to see whether one never ends or fails. */
+/* Fires only the local steps, to see whether one never ends or raises a model error. */
 static void check_ends(struct facts *f, const struct ts_quiet *q, const uint8_t *state,
                        uint32_t length) {
   const struct ts *inner = f->forward.inner;
@@ -142,7 +144,8 @@ static uint64_t mover_bit(const struct facts *f, uint32_t action) {
   return UINT64_C(1) << f->forward.inner->shape->action[action].mover[0].component % 64;
 }
 
-/* The processes that take part in any of a state's events, which are in the list. */
+/* A bitmap of the processes that take part in any event of a state. `list` holds its
+ * successors. */
 static uint64_t enabled_in(struct facts *f, const struct list *list, const uint8_t *state,
                            uint32_t length) {
   uint32_t word[TRACE_WORDS];
@@ -159,6 +162,7 @@ static uint64_t enabled_in(struct facts *f, const struct list *list, const uint8
   return enabled;
 }
 
+/* Checks that the local steps neither enable nor disable another process. */
 static void check_fair(struct facts *f, const struct ts_quiet *q, const uint8_t *state,
                        uint32_t length) {
   const uint64_t before = enabled_in(f, &f->here, state, length);
@@ -202,8 +206,8 @@ static void check_quiet(struct facts *f, const struct ts_quiet *q, const uint8_t
 
 /* ---- dead variables ---- */
 
-/* Writes to each slot that is dead in the state: zero, or some number of its bits. Returns
- * whether there is any. */
+/* Sets each slot of `row` that is dead in `state` to zero, or to a random value that fits it.
+ * True if there is such a slot. */
 static bool overwrite(struct facts *f, uint8_t *row, const uint8_t *state, bool random) {
   const struct ts_shape *shape = f->forward.inner->shape;
   bool any = false;
@@ -223,7 +227,7 @@ static bool overwrite(struct facts *f, uint8_t *row, const uint8_t *state, bool 
   return any;
 }
 
-/* A row in which all that is dead is zero. */
+/* Copies row i of a list to `to`, with its dead slots zeroed. */
 static const uint8_t *cleared(struct facts *f, uint8_t *to, const struct list *list,
                               uint32_t i) {
   memset(to, 0, list->batch.stride);

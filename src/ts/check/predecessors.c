@@ -1,14 +1,14 @@
-/* predecessors.c - does a model that goes backward go where it came from?
+/* predecessors.c - tests a model's predecessor functions against its successors.
  *
- * Of each successor of a state all predecessors are listed: the state must be among them, by
- * the event that led from it; each of them must lead to the successor by its event; and they
- * must be as many as are counted, where both can be told.
+ * For each successor of a state, all predecessors are listed. The state must be among them,
+ * with the event that was fired. Each predecessor must lead to the successor by its event. The
+ * length of the list must equal the model's counts, where those can be computed.
  */
 #include "ts/check/checker.h"
 
 #include <inttypes.h>
 
-/* Row i of check->there is said to lead to row `to` of check->here. */
+/* Checks that predecessor i in check->other really leads to row `to` of check->original. */
 static bool leads_there(struct check *check, uint32_t i, uint32_t to) {
   const struct ts_edge *back = &check->there.batch.edge[i];
   const struct ts_edge *edge = &check->here.batch.edge[to];
@@ -24,7 +24,7 @@ static bool leads_there(struct check *check, uint32_t i, uint32_t to) {
                         "lead there");
 }
 
-/* All predecessors of successor `to` of the state. */
+/* Checks all predecessors of the state's successor number `to`. */
 static bool check_before(struct check *check, const uint8_t *state, uint32_t length,
                          uint32_t to) {
   const struct ts_edge *edge = &check->here.batch.edge[to];
@@ -61,7 +61,8 @@ static bool check_before(struct check *check, const uint8_t *state, uint32_t len
                         n, counted);
 }
 
-/* Undoing the event that led to successor `to` gives the state, or may not be told. */
+/* Undoing the event that led to successor `to` must give the state, unless undo() cannot
+ * compute the result. */
 static bool check_undo(struct check *check, const uint8_t *state, uint32_t length,
                        uint32_t to) {
   const struct ts_edge *edge = &check->here.batch.edge[to];

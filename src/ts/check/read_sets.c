@@ -1,14 +1,14 @@
-/* read_sets.c - whether actions look at more than their read sets say.
+/* read_sets.c - tests that actions read nothing outside their read sets.
  *
- * Reads cannot be observed from outside; so the state is altered where an action claims not
- * to look, to values that other states really had, and the action must do the same there as
- * here. Two ways of altering are taken in turn: one slot at a time, checked against every
- * enabled action; and all slots that one action does not read at once, taken from another
- * state.
+ * Reads cannot be observed from outside. So the state is altered outside an action's read set,
+ * using values that occurred in other states, and the action must behave the same in both.
+ * There are two kinds of alteration: one slot is changed and all actions are compared, or all
+ * slots that one action does not read are taken from another state.
  *
- * "The same" has to allow for writes: a slot that the event really changed must come out the
- * same; any other one either keeps its altered value, or is written with the value it
- * happened to have.
+ * The comparison has to allow for writes. A slot that the event changed in the original state
+ * must get the same value in the altered one. Any other slot either keeps its altered value, or
+ * gets its original one, because the event may have written the value that the slot already
+ * had.
  */
 #include "ts/check/checker.h"
 
@@ -19,13 +19,14 @@
 #include <string.h>
 
 #define CHECK_SLOTS 6 /* slots altered one by one at each expansion */
-#define CHECK_MIXES 4 /* actions put into another state at each expansion */
+#define CHECK_MIXES 4 /* actions tested in a mixed state at each expansion */
 
 static uint32_t pick(struct check *check, uint32_t n) {
   return (uint32_t)(bits_next_random(&check->random) % n);
 }
 
-/* Event i here did `row` to `state`; event j there did `other` to check->altered. */
+/* Compares the effect of event i in the original state with that of event j in
+ * check->altered. */
 static bool check_effect(struct check *check, const uint8_t *state, uint32_t i, uint32_t j) {
   const struct ts_edge *edge = &check->here.batch.edge[i];
   const struct ts_edge *their = &check->there.batch.edge[j];
@@ -49,7 +50,7 @@ static bool check_effect(struct check *check, const uint8_t *state, uint32_t i, 
   return true;
 }
 
-/* An event that is enabled in one of the two states only. */
+/* Complains about an event that is enabled in only one of the two states. */
 static bool complain_enabled(struct check *check, struct ts_event event, uint32_t slot) {
   char name[160] = "what another state has there";
   if (slot != TS_NONE)
@@ -58,8 +59,8 @@ static bool complain_enabled(struct check *check, struct ts_event event, uint32_
                         "%s decides whether it is enabled, but is not in the read set", name);
 }
 
-/* Compares both lists: the events of `action`, or, if that is TS_NONE, of all
- * actions that do not read `slot`. */
+/* Compares the successors of the original and the altered state: those by `action`, or if that
+ * is TS_NONE, those by all actions that do not read `slot`. */
 static bool compare_lists(struct check *check, const uint8_t *state, uint32_t action,
                           uint32_t slot) {
   const struct ts_batch *here = &check->here.batch, *there = &check->there.batch;
@@ -85,7 +86,8 @@ static bool compare_lists(struct check *check, const uint8_t *state, uint32_t ac
   return true;
 }
 
-/* The next slot that has had another value in a state seen; all actions. */
+/* Gives the next slot in turn a different value from a sampled state, if there is one, and
+ * compares all actions. */
 static bool check_one_slot(struct check *check, const uint8_t *state, uint32_t length) {
   const struct ts_shape *shape = check->shape;
   uint32_t s = check->next_slot++ % shape->n_slots;
@@ -106,7 +108,7 @@ static bool check_one_slot(struct check *check, const uint8_t *state, uint32_t l
   return true;
 }
 
-/* Whether the same things are there in a state seen before. */
+/* True if the same variables exist in `state` and in sampled state number `which`. */
 static bool same_given(const struct check *check, const uint8_t *state, uint32_t which) {
   const uint8_t *other = check->seen + which * check->stride;
   for (uint32_t i = 0; i < check->shape->n_slots; i++)
@@ -115,7 +117,7 @@ static bool same_given(const struct check *check, const uint8_t *state, uint32_t
   return true;
 }
 
-/* One action, in another state that has this one's values where it looks. */
+/* Tests one action in a sampled state into which its read set is copied from `state`. */
 static bool check_mix(struct check *check, const uint8_t *state, uint32_t length,
                       uint32_t action) {
   const struct ts_shape *shape = check->shape;
@@ -135,7 +137,8 @@ static bool check_mix(struct check *check, const uint8_t *state, uint32_t length
          compare_lists(check, state, action, TS_NONE);
 }
 
-/* Enabled and other actions in turn: both kinds can be read too little. */
+/* The mixed states alternate between enabled and arbitrary actions, because the read set of a
+ * disabled action may be too small as well. */
 bool check_reads(struct check *check, const uint8_t *state, uint32_t length) {
   const struct ts_batch *here = &check->here.batch;
   for (uint32_t i = 0; i < CHECK_SLOTS; i++)

@@ -1,13 +1,12 @@
-/* self_check.c - a decorator that does not trust a model's facts.
+/* self_check.c - a decorator that tests a model's static facts and its next-state function.
  *
- * The idea is that of LTSmin's dependency checker: declared read and write sets
- * are believed only as far as running the model bears them out. Writes are
- * compared directly: what differs between a state and its successor must have
- * been announced. Reads cannot be observed from outside: read_sets.c
- * alters states for that.
+ * As in LTSmin's dependency checker, the declared read and write sets are compared with what
+ * the model does when it runs. Writes are tested directly: every difference between a state and
+ * its successor must have been declared. Reads cannot be observed from outside, so read_sets.c
+ * alters states to detect them.
  *
- * The choice of what to alter is pseudo-random from a fixed seed, so a complaint
- * comes again. One lock: this is for finding mistakes, not for speed.
+ * The alterations are pseudo-random with a fixed seed, so a complaint is reproducible. One lock
+ * protects everything, since speed does not matter here.
  */
 #include "ts/check/self_check.h"
 #include "ts/check/checker.h"
@@ -18,7 +17,7 @@
 
 #include <string.h>
 
-#define CHECK_LIST 32 /* successors that there is room for at first */
+#define CHECK_LIST 32 /* initial capacity of the successor lists */
 #define CHECK_SEED 1
 
 static bool same_edge(const struct ts_edge *a, const struct ts_edge *b) {
@@ -29,7 +28,7 @@ static bool same_edge(const struct ts_edge *a, const struct ts_edge *b) {
 
 /* ---- one state, one successor ---- */
 
-/* Whether the type's bits hold the value. */
+/* True if the value fits into the slot's bits. */
 static bool fits(const struct ts_slot *slot, int64_t value) {
   if (!slot->is_signed)
     return value >> slot->bits == 0;
@@ -39,7 +38,7 @@ static bool fits(const struct ts_slot *slot, int64_t value) {
   return value >= -half && value < half;
 }
 
-/* Length, bytes that belong to nothing, and values that a store would cut. */
+/* Checks the length, that unused bytes are zero, and that packing would truncate no value. */
 static bool check_state(struct check *check, const struct ts_event *event, const uint8_t *row,
                         uint32_t length) {
   const struct ts_shape *shape = check->shape;
@@ -61,7 +60,7 @@ static bool check_state(struct check *check, const struct ts_event *event, const
   return true;
 }
 
-/* Whether the words that are listed for an action have this slot's. */
+/* True if the words listed for an action cover this slot. */
 static bool is_listed(const struct ts_rows *words, uint32_t action,
                       const struct ts_slot *slot) {
   bool all = true;
@@ -74,8 +73,8 @@ static bool is_listed(const struct ts_rows *words, uint32_t action,
   return all;
 }
 
-/* What differs must be in the write set, in a component marked as changed, and in a word that
- * is listed. */
+/* Each slot that changed must be in the write set, in a component marked as changed, and in a
+ * listed word. */
 static bool check_writes(struct check *check, const uint8_t *state, const struct ts_edge *edge,
                          const uint8_t *row) {
   const struct ts_shape *shape = check->shape;
@@ -119,9 +118,9 @@ static bool check_successor(struct check *check, const uint8_t *state, uint32_t 
          check_writes(check, state, edge, row);
 }
 
-/* ---- other ways to the same successors ---- */
+/* ---- consistency between calls ---- */
 
-/* Each event alone, by the cursor, and where the cursor is afterwards. */
+/* Fires event i alone through the cursor, and checks the row and the cursor afterwards. */
 static bool check_single(struct check *check, const uint8_t *state, uint32_t length,
                          uint32_t i) {
   const struct ts_batch *all = &check->here.batch;
@@ -144,8 +143,8 @@ static bool check_single(struct check *check, const uint8_t *state, uint32_t len
   return true;
 }
 
-/* The rows [from, out->n) that a call gave against the list: all events from
- * `begin` on that are not skipped, until the batch was full. */
+/* Compares rows [from, out->n) of one call with the complete list. They must be the events from
+ * `begin` on that are not skipped; `more` says that the call stopped at a full batch. */
 static bool check_call(struct check *check, struct ts_event begin, const uint64_t *skip,
                        const struct ts_batch *out, uint32_t from, bool more) {
   const struct ts_batch *all = &check->here.batch;
@@ -170,6 +169,7 @@ static bool check_call(struct check *check, struct ts_event begin, const uint64_
                         "a call gives more events than another one, or skipped ones");
 }
 
+/* Checks a call that skips a random set of actions. */
 static bool check_skip(struct check *check, const uint8_t *state, uint32_t length) {
   for (uint32_t i = 0; i < BITS_WORDS(check->shape->n_actions); i++)
     check->skip[i] = bits_next_random(&check->random);
@@ -180,11 +180,12 @@ static bool check_skip(struct check *check, const uint8_t *state, uint32_t lengt
 
 /* ---- the decorated functions ---- */
 
-/* The search knows the decorator as constant; what is remembered is not. */
+/* Casts away const, since the decorator updates its private data. */
 static struct check *check_of(const struct ts *ts) {
   return (struct check *)(uintptr_t)ts->self;
 }
 
+/* The tests that run once for each expansion, on the successors in check->original. */
 static bool check_expansion(struct check *check, const uint8_t *state, uint32_t length) {
   const struct ts_shape *shape = check->shape;
   uint32_t n = check->here.batch.n;

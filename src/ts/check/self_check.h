@@ -1,12 +1,13 @@
-/* self_check.h - a decorator that does not trust a model's facts.
+/* self_check.h - a decorator that tests a model's static facts and its next-state function.
  *
- * Wraps any ts and behaves like it, but tests at every expansion what the facts
- * say: an event changes no slot outside its action's write set and no component
- * outside `changed`; changing a slot outside the read set (to a value seen in
- * another state) neither enables, disables nor alters the event; bytes after
- * the length are zero; the order ascends; resuming by the cursor and firing one
- * event give the same rows; a second call gives the same. A wrong fact makes
- * silently wrong verdicts, so the first one found is remembered and named.
+ * It behaves like the ts that it wraps, but checks at every expansion that:
+ *   - an event changes no slot outside its write set, and no component outside `changed`;
+ *   - giving a slot outside the read set a value from another state neither enables, disables
+ *     nor alters the event;
+ *   - bytes beyond a state's length are zero, and events are in ascending order;
+ *   - a second call, resuming from a cursor, and firing single events all give the same rows.
+ *
+ * A wrong fact would silently produce wrong verdicts, so the first one found is reported.
  */
 #ifndef CAIRN_TS_CHECK_SELF_CHECK_H
 #define CAIRN_TS_CHECK_SELF_CHECK_H
@@ -17,9 +18,9 @@
 
 /* The inner ts must outlive it. NULL if the budget is exhausted. */
 struct ts *ts_check_open(const struct ts *inner, struct budget *);
-/* The first wrong fact found, one sentence, or NULL. Owned by the decorator. */
+/* A sentence about the first wrong fact found, or NULL. Owned by the decorator. */
 const char *ts_check_complaint(const struct ts *);
-/* Calls that were not tested to the end, for there was no memory. */
+/* The number of calls that were not fully checked because memory ran out. */
 uint64_t ts_check_untested(const struct ts *);
 void ts_check_close(struct ts *);
 
