@@ -1,4 +1,4 @@
-/* assuming.c - predecessors are listed, and counted if they are allowed. See assuming.h. */
+/* assuming.c - counts predecessors by listing and testing them. See assuming.h. */
 #include "ts/assuming.h"
 
 #include "ts/forward.h"
@@ -6,7 +6,7 @@
 
 #include <assert.h>
 
-enum { ROWS = 16 }; /* that are listed at a time */
+enum { ROWS = 16 }; /* predecessors listed at a time */
 
 struct assuming {
   struct forward forward;

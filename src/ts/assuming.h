@@ -1,17 +1,18 @@
-/* assuming.h - a system that counts only those predecessors that observations allow.
+/* assuming.h - a decorator that counts only the predecessors that a summary of observed states
+ * allows.
  *
- * For models that are not compiled, and so cannot have the observations built in: the
- * predecessors are listed, and tested one by one. Lists stay as they are.
+ * It serves models that are not compiled, and so cannot have the summary built into their code.
+ * n_predecessors() lists the predecessors and tests each one. The lists themselves are not
+ * filtered.
  */
 #ifndef CAIRN_TS_ASSUMING_H
 #define CAIRN_TS_ASSUMING_H
 
 #include "ts/observed.h"
 
-/* Around a system that goes backward, and whose states are equally long. It and the
- * observations must outlive the result, which serves one thread. NULL if the budget is
- * exhausted. */
+/* The system must compute predecessors and have states of a fixed length. It and the summary
+ * must outlive the result, which only one thread may use. NULL if the budget is exhausted. */
 struct ts *assuming_open(const struct ts *, const struct observed *, struct budget *);
-void assuming_close(struct ts *); /* NULL: nothing happens */
+void assuming_close(struct ts *); /* accepts NULL */
 
 #endif

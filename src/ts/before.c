@@ -1,15 +1,15 @@
-/* before.c - the states from which one event leads to a state.
+/* before.c - lists and counts the predecessors of a state.
  *
- * Events are counted without being listed (ts_code.n_predecessors()): that is what forgetting
- * needs. Two actions may lead from one state to the same one, so to count states takes more:
- * the model may do it by products (ts_code.n_sources()). Else rows are listed, and put into a
- * small hash table, for it shows only when they are compared.
+ * State forgetting needs only the number of incoming events, which ts_code.n_predecessors()
+ * gives without listing them. Counting states is harder, because two events may come from the
+ * same state. The model may be able to do it with products of value sets (ts_code.n_sources()).
+ * Otherwise the rows are listed, and a small hash table finds the duplicates.
  */
 #include "ts/before.h"
 
 #include <string.h>
 
-/* One call of the model. */
+/* Makes one call of the model's predecessor function, and returns its result. */
 static int32_t fill_once(struct list *list, const struct ts *ts, const uint8_t *state,
                          uint32_t length, enum before_kind kind, struct ts_event *cursor) {
   const struct ts_code *code = ts_code(ts);
@@ -50,6 +50,7 @@ static uint64_t hash_of(const uint8_t *row, uint64_t bytes) {
   return hash;
 }
 
+/* Stores the number of distinct rows in *n. False if the budget is exhausted. */
 static bool different(const struct list *list, uint32_t *n) {
   const struct ts_batch *batch = &list->batch;
   uint64_t size = 8;

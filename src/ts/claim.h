@@ -1,14 +1,15 @@
-/* claim.h - a Büchi automaton as the search wing knows it: what runs beside a system.
+/* claim.h - a Büchi automaton that runs in step with a system, as the searches see it.
  *
- * A claim accepts the runs that are errors. Its letters say of each of its atoms whether it
- * holds in the state that the system is in, and its marks are on edges: a run is accepted if it
- * passes each mark infinitely often, and any infinite run is if there is none. Besides, a state
- * of the claim may be an error when it is reached, and an edge may be an assertion that fails.
+ * A claim accepts the runs that are errors. It reads *letters*: a letter has one bit for each
+ * atom, which is set if the atom holds in the system's current state. Acceptance marks are on
+ * edges. A run is accepted if it passes every mark infinitely often; without marks, every
+ * infinite run is. In addition, reaching a state of the claim may be an error, and an edge may
+ * be a failing assertion.
  *
- * A claim may have variables of its own. They are slots of the system that no action of it
- * reads or writes; an edge changes them by one of the system's changes. What the claim does
- * without the system moving in between goes through states that are left at once: its atoms are
- * asked again there, as they may have changed.
+ * A claim may have its own variables. They are slots of the system that none of its actions
+ * reads or writes, and an edge updates them through ts_code.change. Between two moves of the
+ * system, such a claim may pass through *transient* states. Its atoms are evaluated again in
+ * each of those, because the variables may have changed.
  */
 #ifndef CAIRN_TS_CLAIM_H
 #define CAIRN_TS_CLAIM_H
@@ -19,61 +20,63 @@
 #include <stdint.h>
 #include <string.h>
 
+/* A conjunction of atoms and negated atoms. */
 struct claim_cube {
-  uint64_t yes, no; /* bits of atoms that must hold, and must not */
+  uint64_t yes, no; /* bitmaps of the atoms that must be true, and false */
 };
 
 struct claim_edge {
   uint32_t from, to;
   uint64_t marks;
-  const struct claim_cube *cube; /* read if one of them fits */
+  const struct claim_cube *cube; /* the edge is enabled if the letter satisfies any cube */
   uint32_t n_cubes;
-  uint32_t fault;  /* the assertion that fails, of the claim's faults, plus 1; 0: none */
-  uint32_t change; /* what it does to the claim's variables, of the system's changes, plus 1; 0:
-                    * nothing */
+  uint32_t fault;  /* 1 + the index in claim.fault of a failing assertion, or 0 */
+  uint32_t change; /* 1 + the change that updates the claim's variables, or 0 */
 };
 
-/* Where a claim comes from; it decides what an accepted run is called. */
+/* The origin of a claim, which decides how an accepted run is reported. */
 enum claim_kind {
-  CLAIM_FORMULA,    /* accepts what violates a formula */
-  CLAIM_NEVER,      /* written as an automaton */
-  CLAIM_AUTOMATON,  /* the same, of another tool */
-  CLAIM_ACCEPTANCE, /* a label "accept" is passed again and again */
-  CLAIM_PROGRESS    /* no label "progress" is */
+  CLAIM_FORMULA,    /* the negation of an LTL formula */
+  CLAIM_NEVER,      /* written as an automaton in the model */
+  CLAIM_AUTOMATON,  /* an automaton from another tool */
+  CLAIM_ACCEPTANCE, /* accepts runs that pass an `accept` label infinitely often */
+  CLAIM_PROGRESS    /* accepts runs that pass `progress` labels only finitely often */
 };
 
 struct claim {
   enum claim_kind kind;
-  const char *name; /* as the user may ask for it; no two claims of a model have the same */
+  const char *name; /* by which the user selects it; unique within a model */
   const char
       *alias; /* another name that selects it, or NULL; the automata of a file share one */
   const char *what;      /* "ltl p", "never claim never_0" */
-  struct ts_place place; /* in the model; none if it is given on the command line */
-  bool is_asked;         /* by the user, not by the model */
+  struct ts_place place; /* in the model; none if it comes from the command line */
+  bool is_asked;         /* supplied by the user, not by the model */
   bool continues_file;   /* an automaton after the first of its file */
   uint32_t n_states, initial, n_marks;
-  uint32_t n_stops; /* states from this one on are left at once; 0: there are none such */
-  const struct claim_edge *edge; /* by source */
-  const uint32_t *first;         /* of a state's edges; n_states + 1 entries */
-  uint32_t n_atoms, first_atom;  /* at most 64, from this one of the system on */
-  const uint8_t *is_error;       /* [state]: 1 where reaching it is an error; NULL: nowhere */
-  bool ends; /* runs of the system that come to an end are none of its business; else they stay
-              * in their last state permanently */
-  bool stutters;   /* a state that is repeated changes nothing: steps are not counted */
-  bool has_cycles; /* an accepted run need not come to an error; else cycles need no search */
-  /* The same language with more marks, and mostly fewer states, for searches that can use them:
-   * only what belongs to the automaton is filled in; NULL: there is none. See
-   * claim_general(). */
+  uint32_t n_stops;              /* states from this one on are transient; 0: none is */
+  const struct claim_edge *edge; /* sorted by source state */
+  const uint32_t *first;         /* each state's first edge; n_states + 1 entries */
+  uint32_t n_atoms, first_atom;  /* its range of shape->atom; at most 64 atoms */
+  const uint8_t *is_error;       /* by state: 1 if reaching it is an error; NULL if none is */
+  /* Finite runs of the system are ignored. Otherwise their last state repeats forever (the
+   * stutter extension). */
+  bool ends;
+  bool stutters; /* repeating a letter never affects acceptance */
+  /* false if every accepted run reaches an error, so no cycle search is needed */
+  bool has_cycles;
+  /* An equivalent generalised Büchi automaton, with more marks and usually fewer states, or
+   * NULL. Only the members that describe the automaton are set; see claim_generalised(). */
   const struct claim *general;
-  bool is_general; /* made by that */
+  bool is_general; /* this is a result of claim_generalised() */
   uint32_t n_faults;
   const struct ts_fault *fault;
 };
 
-/* After the name of a Promela formula: its claim as Spin's verifier runs it. */
+/* A suffix for the name of a Promela formula. It selects the claim as Spin's verifier runs
+ * it. */
 #define CLAIM_AS_SPIN "+spin"
 
-/* Whether it is about labels, and not a claim with a name. */
+/* True if the claim checks `accept` or `progress` labels, and is not a named claim. */
 static inline bool claim_is_label(const struct claim *claim) {
   return claim->kind == CLAIM_ACCEPTANCE || claim->kind == CLAIM_PROGRESS;
 }
@@ -100,7 +103,7 @@ static inline bool claim_follows_all(const struct claim *claim) {
   return false;
 }
 
-/* The claim with its general automaton, which it has. */
+/* A copy of the claim that uses its generalised automaton, which must exist. */
 static inline struct claim claim_general(const struct claim *claim) {
   struct claim general = *claim;
   general.n_states = claim->general->n_states;

@@ -1,7 +1,7 @@
-/* control.c - what touching conflicts with, and the value of a guard. See control.h.
+/* control.c - looks up conflicts between accesses, and evaluates guards. See control.h.
  *
- * A stack of numbers, in 32 bits that wrap. Whoever makes guards sees to it that the stack
- * suffices.
+ * Guards are evaluated on a stack of 32-bit numbers that wrap around. The front end that builds
+ * a guard ensures that TS_TERM_DEPTH entries suffice.
  */
 #include "ts/control.h"
 

@@ -1,41 +1,44 @@
-/* control.h - who moves in an action, from where, and what it touches: the facts that partial
- * order reduction needs beside read and write sets.
+/* control.h - control flow and accesses of processes: the static facts that partial order
+ * reduction needs in addition to read and write sets.
  *
- * A process is whatever moves by itself from location to location. A step is an edge of one
- * process; an action is one step, or several that happen together. What a step touches are
- * items: slots of the state, and what models have besides (a channel, who lives). How it
- * touches an item is finer than reading and writing: a send and a receive on one buffered
- * channel commute wherever both are enabled. The facts may say too much, never too little.
+ * A *process* moves from one control location to another. A *step* is an edge of one process.
+ * An action is one step, or several that happen together, as in a rendezvous. A step accesses
+ * *items*: the slots of the state vector, and abstract objects such as a channel or the set of
+ * live processes. Access kinds are finer than read and write. For example, a send and a receive
+ * on one buffered channel commute wherever both are enabled. The facts may list too many
+ * accesses, but never too few.
  *
- * Two steps of different processes conflict if they touch an item in ways that do not go
- * together (TS_TOUCH_CONFLICTS). Steps of one process always depend on each other.
+ * Two steps of different processes conflict if they access one item with incompatible kinds
+ * (TS_ACCESS_CONFLICTS). Steps of one process always depend on each other.
  *
- * How these facts are used, and why that is sound: docs/methods/por.md.
+ * docs/methods/por.md explains how these facts are used, and why that is sound.
  */
 #ifndef CAIRN_TS_CONTROL_H
 #define CAIRN_TS_CONTROL_H
 
 #include "ts/ts.h"
 
-/* Ways to touch an item; a step may touch one in several ways. */
+/* Kinds of access, as bits. A step may access one item with several kinds. */
 enum ts_touch_way {
   TS_READ = 1,
   TS_WRITE = 2,
-  TS_SEND = 4,    /* puts a message at the end of a channel that has room */
-  TS_RECEIVE = 8, /* takes one that is there from a channel */
-  TS_LEAVE = 16,  /* changes it so that those who do the same do not mind: the order of such
-                   * changes is fixed, or they give the same in any order */
-  TS_CALL = 32,   /* one side of a handshake, */
-  TS_ANSWER = 64, /* and the other */
-  TS_ROOM = 128,  /* needs that a channel has room, and changes nothing; */
-  TS_ANY = 256    /* that it has a message, the first of which may be looked at */
+  TS_SEND = 4,    /* appends a message to a channel that is not full */
+  TS_RECEIVE = 8, /* removes a message from a channel that is not empty */
+  /* An update that commutes with others of its kind: either their order is fixed, as for
+   * terminating processes, or it does not affect the result. */
+  TS_LEAVE = 16,
+  TS_CALL = 32,   /* rendezvous send */
+  TS_ANSWER = 64, /* rendezvous receive */
+  TS_ROOM = 128,  /* requires that a channel is not full, and changes nothing */
+  TS_ANY = 256    /* requires that it is not empty, and may read its first message */
 };
 
 enum { TS_TOUCH_WAYS = 9 };
 
-/* Of each way (by its bit number): which ways of another process's step the order matters with,
- * if the first step is enabled; and which may enable a step that is not, if its guard touches
- * the item in this way. */
+/* Two tables, indexed by the bit number of a kind with which a step accesses an item. Each
+ * entry is a set of kinds of access to that item by another process.
+ *   CONFLICTS: the step is enabled, and its order relative to these accesses matters.
+ *   ENABLES:   the step is disabled, its guard makes the access, and these may enable it. */
 #define TS_TOUCH_READS   (TS_READ | TS_ROOM | TS_ANY)
 #define TS_TOUCH_CHANGES (TS_WRITE | TS_SEND | TS_RECEIVE | TS_LEAVE | TS_CALL | TS_ANSWER)
 #define TS_TOUCH_CONFLICTS                                                                     \
@@ -52,23 +55,24 @@ enum { TS_TOUCH_WAYS = 9 };
         TS_WRITE | TS_SEND                                                                     \
   }
 
+/* How one step accesses one item. The 16-bit members are sets of enum ts_access_kind. */
 struct ts_touch {
   uint32_t item;
-  uint16_t ways;    /* of the whole step, up to where others may move again */
-  uint16_t guard;   /* those of them that decide whether it is enabled */
-  uint16_t apart;   /* what all other processes are in error to do to the item, as long as this
-                     * one lives: it never comes to a conflict with these ways */
-  uint16_t tested;  /* of `ways`, what only its guards do which are listed (ts_guard) */
-  uint16_t picked;  /* of `ways`, what only elements do which are picked (ts_pick) */
-  uint16_t certain; /* of `ways`, the channel operation that every execution of the step makes
-                     * on this item */
-  bool bounded; /* where it is written, the value is then from `low` to `high`, or as before */
+  uint16_t ways;  /* of the whole step, until other processes may move again */
+  uint16_t guard; /* the kinds that decide whether the step is enabled */
+  /* Kinds that are an error for every other process while this one lives (`xr`, `xs`). They
+   * never cause a conflict. */
+  uint16_t apart;
+  uint16_t tested;  /* the kinds that come only from listed guards (ts_guard) */
+  uint16_t picked;  /* the kinds that come only from a ts_indexed_access */
+  uint16_t certain; /* the channel operation that every execution of the step performs */
+  bool bounded;     /* a write leaves the value unchanged, or between `low` and `high` */
   int32_t low, high;
 };
 
-/* A step touches one of `length` items from `first` on, by an index: the value that a slot has
- * before the step, plus `offset`. Outside of this range it touches none of them. The slot is an
- * item that the step reads, too. */
+/* An access to an array element that is resolved in each state. Let i be the value of `slot`
+ * before the step, plus `offset`. If 0 <= i < length, the step accesses item first + i, and
+ * otherwise none of these items. The step also has a read access to `slot`. */
 struct ts_pick {
   uint32_t slot;
   int32_t offset;
@@ -76,13 +80,14 @@ struct ts_pick {
   uint16_t ways;
 };
 
-/* A condition over the values of slots, as a list of terms, each after its operands: the value
- * of the last one. As ir/types.h has them, in 32 bits. */
+/* A guard is an expression over slots, stored as terms in postfix order. Arithmetic has 32
+ * bits, as in ir/types.h. */
 enum ts_term_kind {
-  TS_TERM_CONST,   /* value */
-  TS_TERM_SLOT,    /* the value of slot `value` */
-  TS_TERM_ELEMENT, /* of slot `value` + the operand; from `length` on: the condition counts as
-                    * true, for the step may be a model error */
+  TS_TERM_CONST, /* the constant `value` */
+  TS_TERM_SLOT,  /* the value of slot `value` */
+  /* The value of slot `value` + operand. If the operand is not below `length`, the whole guard
+   * counts as true, because the step may raise a model error. */
+  TS_TERM_ELEMENT,
   TS_TERM_NOT,
   TS_TERM_NEG,
   TS_TERM_ADD,
@@ -98,7 +103,7 @@ enum ts_term_kind {
   TS_TERM_OR
 };
 
-enum { TS_TERM_DEPTH = 16 }; /* operands that wait, at most */
+enum { TS_TERM_DEPTH = 16 }; /* maximum depth of the evaluation stack */
 
 struct ts_term {
   uint8_t kind;
@@ -106,22 +111,21 @@ struct ts_term {
   uint32_t length;
 };
 
-/* A condition without which a step is not enabled, whatever else holds, and no fault of the
- * step either: as long as it is false, the step is not among the events. */
+/* A necessary condition of a step. While it is false, the step has no event, not even one that
+ * raises a fault. */
 struct ts_guard {
   uint32_t first_term, n_terms;
-  uint32_t first_touch, n_touches; /* guard_touch: what may make it true: doing to the item what
-                                    * `ways` says */
+  /* A range of ts_control.guard_access: the accesses that may make the guard true. */
+  uint32_t first_touch, n_touches;
 };
 
-/* The ways that the table (TS_TOUCH_CONFLICTS or TS_TOUCH_ENABLES) has for any of these. */
+/* The union of the entries for all of `kinds` in TS_ACCESS_CONFLICTS or TS_ACCESS_ENABLES. */
 unsigned ts_touch_against(unsigned ways, const unsigned table[TS_TOUCH_WAYS]);
 
-/* One term that looks at no slot, applied to the operands that wait, n of them: how many then.
- */
+/* Applies a term that reads no slot to a stack of n operands. Returns the new depth. */
 uint32_t ts_term_apply(const struct ts_term *, int32_t stack[TS_TERM_DEPTH], uint32_t n);
 
-/* Of a relation, TS_TERM_LT to TS_TERM_NE. */
+/* Evaluates a comparison, TS_TERM_LT to TS_TERM_NE. */
 static inline bool ts_relation_holds(enum ts_term_kind relation, int32_t a, int32_t b) {
   switch (relation) {
   case TS_TERM_LT:
@@ -139,22 +143,24 @@ static inline bool ts_relation_holds(enum ts_term_kind relation, int32_t a, int3
   }
 }
 
-/* Its value in a state. */
+/* Evaluates a guard in a state. */
 bool ts_guard_holds(const struct ts_shape *, const struct ts_guard *, const uint8_t *state);
 
 enum ts_step_flag {
-  TS_STEP_WAITS = 1,  /* enabled only where no other kind of step is, of any process */
-  TS_STEP_PART = 2,   /* its events may be known by the action of another process */
-  TS_STEP_ENDS = 4,   /* its process is gone afterwards */
-  TS_STEP_CLOSES = 8, /* of products: each cycle of states has an event with such a step */
-  /* Never in a reduced set. It may be enabled together with steps that wait, as `g || timeout`
-   * is, or its rendezvous may be passed on and move a process a second time. */
+  TS_STEP_WAITS = 1,  /* enabled only if no process has an enabled step without this flag */
+  TS_STEP_PART = 2,   /* its events may appear under the action of another process */
+  TS_STEP_ENDS = 4,   /* terminates its process */
+  TS_STEP_CLOSES = 8, /* in a product: every cycle of states has an event with such a step */
+  /* Never in a reduced set, for one of two reasons. It may be enabled together with
+   * TS_STEP_TIMEOUT steps, as `g || timeout` is. Or its rendezvous may lead to another one, and
+   * so move a process a second time. */
   TS_STEP_GLOBAL = 16
 };
 
 struct ts_step {
   uint32_t process;
-  uint32_t from, to; /* locations, numbered over all processes */
+  uint32_t from, to; /* locations, numbered across all processes */
+  /* A set of enum ts_step_flag. */
   unsigned flags;
   /* The step keeps control, in an atomic sequence or by merging, and may then reach a location
    * that is numbered no higher than `from`. */
@@ -162,40 +168,40 @@ struct ts_step {
 };
 
 struct ts_process {
-  uint32_t location_slot; /* its value is the location, from 0; TS_NONE: there is one only */
-  uint32_t first, n_locations; /* in the numbering over all processes */
-  uint32_t initial;            /* in that numbering */
-  /* It is there while the value of live_slot is above `number`, and that of tag_slot is `tag`;
-   * a slot TS_NONE asks nothing. */
+  uint32_t location_slot; /* holds the location, counted from 0; TS_NONE: there is only one */
+  uint32_t first, n_locations; /* its locations, in the numbering across all processes */
+  uint32_t initial;            /* its initial location, in that numbering */
+  /* The process exists while the value of live_slot is above `number` and the value of tag_slot
+   * is `tag`. A slot of TS_NONE imposes no condition. */
   uint32_t live_slot, number, tag_slot, tag;
 };
 
+/* Each array first_x has one entry for each owner, plus one: the x of owner i are x[first_x[i]]
+ * to x[first_x[i+1]-1]. */
 struct ts_control {
-  uint32_t first_slot; /* of the shape's: slots are counted from this one on */
+  uint32_t first_slot; /* slot i here is slot first_slot + i of the shape */
   uint32_t n_processes, n_locations, n_steps, n_items;
   const struct ts_process *process;
-  const struct ts_step *step;   /* by location */
-  const uint32_t *first_step;   /* where those of each location begin; n_locations + 1 */
-  const uint32_t *first_touch;  /* where the touches of each step begin; n_steps + 1 */
-  const struct ts_touch *touch; /* items of one step differ */
-  uint32_t n_slot_items;        /* items below are the slots of these numbers */
-  const uint32_t *first_pick; /* where the picks of each step begin; n_steps + 1. NULL: none */
+  const struct ts_step *step;   /* sorted by source location */
+  const uint32_t *first_step;   /* by location */
+  const uint32_t *first_touch;  /* by step */
+  const struct ts_touch *touch; /* at most one for each step and item */
+  uint32_t n_slot_items;        /* an item below this is the slot with that number */
+  const uint32_t *first_pick;   /* by step; NULL if there are none */
   const struct ts_pick *pick;
-  /* By step: guards, as far as they are known; where they begin, n_steps + 1. NULL: none is. */
+  /* By step: the guards that are known, which need not be all. NULL if none is. */
   const uint32_t *first_guard;
   const struct ts_guard *guard;
   const struct ts_touch *guard_touch;
   const struct ts_term *term;
   struct ts_rows of;     /* by action: its steps */
-  struct ts_rows starts; /* by step: processes that it may begin */
-  /* By item: a slot whose value is not 0 while a receive finds a message there, which then
-   * stays the same whatever is sent; TS_NONE: there is none such. */
+  struct ts_rows starts; /* by step: the processes that it may start */
+  /* By item: a slot that is not 0 while a receive finds a message in that channel, or TS_NONE.
+   * No send can then change the message that the receive finds. */
   const uint32_t *filled;
-  uint32_t n_watched; /* what properties of states look at */
+  uint32_t n_watched; /* accesses of the properties; steps that affect them are visible */
   const struct ts_touch *watched;
-  /* By atom of the shape: what it looks at; where they begin, n_atoms + 1. NULL: it is not
-   * known.
-   */
+  /* By atom of the shape: the accesses that evaluate it. NULL if they are unknown. */
   const uint32_t *first_asked;
   const struct ts_touch *asked;
 };

@@ -1,4 +1,4 @@
-/* forward.c - a decorator that hands every call on to the ts inside of it. */
+/* forward.c - forwards the calls of a decorator to the transition system that it wraps. */
 #include "ts/forward.h"
 
 static const struct ts *inner_of(const struct ts *ts) {

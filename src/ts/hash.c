@@ -1,14 +1,15 @@
-/* hash.c - one multiplication per word of a state.
+/* hash.c - hashes a state with one multiplication per word.
  *
- * mix(word, i) = fold((word ^ add[i]) * multiply[i]) ^ fold(add[i] * multiply[i]),
- * fold being the xor of the two halves of the 128-bit product. The second term
- * makes mix(0, i) zero: so words after a state's end count for nothing, and the
- * hashes of two states differ by the words in which they differ, whatever their
- * lengths. Both keys of each position come from the seed.
+ *   mix(word, i) = fold((word ^ add[i]) * multiply[i]) ^ fold(add[i] * multiply[i])
  *
- * Successors: a short row is hashed whole, for finding out what changed costs
- * more than two multiplications; of a long one only the words of changed
- * components are compared with the parent's, and hashed where they differ.
+ * fold() is the XOR of the two halves of the 128-bit product, and the keys add[i] and
+ * multiply[i] come from the seed. The second term makes mix(0, i) zero. So the words beyond a
+ * state's end contribute nothing, and a hash can be updated word by word even if the length
+ * changes.
+ *
+ * A short successor is hashed from scratch, which is cheaper than finding out what changed. In
+ * a long one, only the words that the event may have changed are compared with the parent's,
+ * and rehashed if they differ.
  */
 #include "ts/hash.h"
 
@@ -19,7 +20,7 @@
 #include <assert.h>
 #include <string.h>
 
-/* Rows of up to that many words are hashed whole. */
+/* Rows of at most this many words are hashed from scratch. */
 #define HASH_SHORT 8u
 
 struct hash_key {
@@ -29,13 +30,13 @@ struct hash_key {
 struct hash {
   struct budget *budget;
   size_t size;
-  uint64_t start; /* the seed's part */
+  uint64_t start; /* the seed's contribution, and all constant terms if `fixed` */
   uint32_t words; /* of the longest row */
   bool fixed;
-  bool ordered; /* components ascend, so that no word is seen twice */
+  bool ordered; /* components ascend, so mix_parts() visits no word twice */
   struct words_range part[WORDS_PARTS];
-  struct ts_rows listed; /* the shape's */
-  uint64_t *zero;        /* [words + 1]: xor of fold() of zeros before */
+  struct ts_rows listed; /* ts_shape.words */
+  uint64_t *zero;        /* [words + 1]: XOR of fold(0) over all earlier words */
   struct hash_key *key;  /* [words] */
 };
 
@@ -101,7 +102,7 @@ static inline uint64_t mix_change(const struct hash *h, const uint8_t *old, cons
   return a == b ? 0 : fold(a, h->key[i]) ^ fold(b, h->key[i]);
 }
 
-/* What the difference of two rows in words [from, to) adds. */
+/* The change of the hash that is due to words [from, to). */
 static inline uint64_t mix_changes(const struct hash *h, const uint8_t *old, const uint8_t *new,
                                    uint32_t from, uint32_t to) {
   uint64_t sum = 0;
@@ -110,7 +111,7 @@ static inline uint64_t mix_changes(const struct hash *h, const uint8_t *old, con
   return sum;
 }
 
-/* The same for the words that are listed for an action. */
+/* The change of the hash that is due to the words listed for an action. */
 static inline uint64_t mix_listed(const struct hash *h, const uint8_t *old, const uint8_t *new,
                                   uint32_t action) {
   uint64_t sum = 0;
@@ -119,7 +120,8 @@ static inline uint64_t mix_listed(const struct hash *h, const uint8_t *old, cons
   return sum;
 }
 
-/* The same for the words of all changed components; two may share a word. */
+/* The change of the hash that is due to the changed components. A word that two of them share
+ * counts once. */
 static uint64_t mix_parts(const struct hash *h, const uint8_t *old, const uint8_t *new,
                           uint64_t changed) {
   uint64_t sum = 0;
@@ -141,7 +143,8 @@ static inline uint64_t what_changed(const struct hash *h, const uint8_t *old,
                     : mix_changes(h, old, new, 0, h->words);
 }
 
-/* Rows of that many words, a constant: words after the end of a row count for nothing. */
+/* Hashes short rows from scratch. `words` is a constant, so the inner loop is unrolled. It may
+ * exceed a state's length, since zero words contribute nothing. */
 static inline __attribute__((always_inline)) void hash_short(const struct hash *h,
                                                              const struct ts_batch *batch,
                                                              uint32_t from, uint64_t *raw,

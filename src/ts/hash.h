@@ -1,14 +1,14 @@
-/* hash.h - one hash per state, the xor of one hash per 8-byte word.
+/* hash.h - incremental hashing of states: the XOR of one hash per 8-byte word.
  *
- * hash(state) = finish(seed ^ xor over i of mix(word[i], i) ^ length), mix being
- * a multiplication to 128 bits with a key per position, folded. So the hash of a
- * successor follows from its parent's by the words that changed, and only the
- * components that an event changed are looked at. A library's hash is not used
- * here because none can be updated in place, and states of 14 bytes are hashed
- * in a few cycles this way.
+ *   hash(state) = finish(seed ^ (XOR over i of mix(word[i], i)) ^ length)
  *
- * "raw" hashes are those before finish(): they can be updated. A store gets
- * finished ones, whose bits are all alike.
+ * mix() is a 128-bit multiplication with a key for each position, folded to 64 bits. A
+ * successor's hash can thus be computed from its parent's by reading only the components that
+ * the event changed. No library hash is used, because none can be updated in this way, and this
+ * one takes only a few cycles for a state of 14 bytes.
+ *
+ * A *raw* hash is the value before finish(), and can be updated. Stores get finished hashes, in
+ * which all bits are equally well mixed.
  */
 #ifndef CAIRN_TS_HASH_H
 #define CAIRN_TS_HASH_H
@@ -19,8 +19,8 @@
 
 struct hash;
 
-/* Keys and word ranges for a shape; `seed` selects an independent function.
- * NULL if the budget is exhausted. */
+/* Creates a hash function for a shape; each seed gives an independent one. NULL if the budget
+ * is exhausted. */
 struct hash *hash_open(const struct ts_shape *, uint64_t seed, struct budget *);
 void hash_close(struct hash *);
 
@@ -37,11 +37,11 @@ static inline uint64_t hash_finish(uint64_t raw) {
 struct hash_parent {
   const uint8_t *row;
   uint32_t length;
-  uint64_t raw; /* its hash */
+  uint64_t raw; /* its raw hash */
 };
 
-/* The hashes of rows [from, batch->n), successors of one parent: raw[i] before hash_finish(),
- * and hash[i] after it. */
+/* Hashes rows [from, batch->n), which are successors of one parent. Stores the raw hash of row
+ * i in raw[i], and the finished one in hash[i]. */
 void hash_successors(const struct hash *, const struct hash_parent *,
                      const struct ts_batch *batch, uint32_t from, uint64_t *raw,
                      uint64_t *hash);

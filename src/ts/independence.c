@@ -1,13 +1,14 @@
-/* independence.c - the relation by rows, from read and write sets.
+/* independence.c - computes the independence relation from read and write sets, one bitmap row
+ * for each action.
  *
- * Who reads and who writes each item of the sets (a slot, or a group of slots) is turned
- * round once. The row of an action begins full; whoever reads or writes what it writes, and
- * whoever writes what it reads, is taken out: the actions with such a slot, those with a
- * group that has one, and those with a group that shares a slot with one of its own groups.
+ * The sets are inverted once, to list the readers and writers of each item (a slot, or a group
+ * of slots). An action's row starts with all bits set. Then the actions are removed that read
+ * or write what it writes, or write what it reads. Two items overlap if they share a slot, so
+ * groups are also compared with slots and with each other.
  *
- * With 20,000 actions two rows take 5 KB. Rows are the only thing here that grows with the
- * square of the actions, so no more than a part of the budget is kept of them: a row that was
- * made long ago makes room for a new one, and is made again when it is asked for.
+ * With 20,000 actions, the two bitmaps of one row take 5 KB. Only the rows grow with the square
+ * of the number of actions, so they are cached in a fixed fraction of the budget. The oldest
+ * row is evicted for a new one, and recomputed when it is needed again.
  */
 #include "ts/independence.h"
 
@@ -17,10 +18,10 @@
 
 #include <string.h>
 
-#define ROWS_LEAST 64u /* rows that are kept, however long they are; */
-#define ROWS_PART  32u /* beyond that, one part in that many of the budget */
+#define ROWS_LEAST 64u /* this many rows are cached, however long they are */
+#define ROWS_PART  32u /* more rows may take up to 1/32 of the budget */
 
-struct turned { /* item -> actions */
+struct turned { /* for each item, the actions whose set contains it */
   uint32_t *start, *item;
   size_t start_bytes, item_bytes;
 };
@@ -29,10 +30,12 @@ struct independence {
   const struct ts_shape *shape;
   const uint32_t *rank; /* or NULL */
   struct budget *budget;
-  uint32_t words; /* of half a row */
+  uint32_t words; /* of one bitmap; a row has two */
   struct turned readers, writers;
-  uint64_t **row; /* by action: the row, and after it that of those in front; or NULL */
-  uint32_t *kept; /* a ring of the actions whose rows are there, the oldest at n_made */
+  /* By action, or NULL: the bitmap of the independent actions, followed by the bitmap of those
+   * of lower rank. */
+  uint64_t **row;
+  uint32_t *kept; /* a ring of the cached actions; the oldest is at n_evicted % n_kept */
   uint32_t n_kept, n_made, most;
 };
 
@@ -40,6 +43,7 @@ static uint32_t n_items(const struct ts_shape *shape) {
   return shape->n_slots + shape->n_groups;
 }
 
+/* Inverts the read or write sets by a counting sort. False if the budget is exhausted. */
 static bool turn(struct independence *ind, const struct ts_rows *rows, struct turned *turned) {
   const struct ts_shape *shape = ind->shape;
   uint32_t n = rows->start == NULL ? 0 : shape->n_actions, end = n > 0 ? rows->start[n] : 0;
@@ -49,7 +53,8 @@ static bool turn(struct independence *ind, const struct ts_rows *rows, struct tu
   turned->item = budget_alloc(ind->budget, BUDGET_OTHER, turned->item_bytes);
   if (turned->start == NULL || turned->item == NULL)
     return false;
-  uint32_t *at = turned->start + 1; /* at[s] is where item s begins, once all are counted */
+  /* after counting, at[s] is where the list of item s begins */
+  uint32_t *at = turned->start + 1;
   for (uint32_t i = 0; i < end; i++)
     at[rows->item[i] + 1]++;
   for (uint32_t s = 1; s < n_items(shape); s++)
@@ -57,7 +62,7 @@ static bool turn(struct independence *ind, const struct ts_rows *rows, struct tu
   for (uint32_t a = 0; a < n; a++)
     for (uint32_t i = rows->start[a]; i < rows->start[a + 1]; i++)
       turned->item[at[rows->item[i]]++] = a;
-  return true; /* each at[s] has come to its end, so start[s] is where s begins */
+  return true; /* at[s] is now the end of list s, so start[s] is its beginning */
 }
 
 static size_t row_bytes(const struct independence *ind) {
@@ -125,7 +130,7 @@ static bool group_meets(const struct ts_shape *shape, uint32_t group, uint32_t i
                                : sets_groups_meet(shape, group, item - shape->n_slots);
 }
 
-/* All actions that have a slot of `item`. */
+/* Removes from the row all actions whose set shares a slot with `item`. */
 static void take_out_all(const struct independence *ind, uint64_t *row,
                          const struct turned *turned, uint32_t item) {
   const struct ts_shape *shape = ind->shape;
@@ -142,7 +147,7 @@ static void take_out_all(const struct independence *ind, uint64_t *row,
       take_out(row, turned, shape->n_slots + g);
 }
 
-/* Of the actions in `row` those in front of `action`. */
+/* Copies to `smaller` those actions of `row` that have a lower rank than `action`. */
 static void add_smaller(const struct independence *ind, uint32_t action, const uint64_t *row,
                         uint64_t *smaller) {
   uint32_t word = action >> 6;
@@ -160,7 +165,7 @@ static void fill_row(const struct independence *ind, uint32_t action, uint64_t *
   const struct ts_shape *shape = ind->shape;
   const struct ts_rows *reads = &shape->reads, *writes = &shape->writes;
   if (reads->start == NULL || writes->start == NULL)
-    return; /* all zeros: nothing is known, so everything may depend on it */
+    return; /* no sets are known, so no action is independent */
   memset(row, 0xFF, ind->words * sizeof *row);
   if (shape->n_actions % 64 != 0)
     row[ind->words - 1] = bits_lowest(shape->n_actions % 64);
@@ -174,7 +179,8 @@ static void fill_row(const struct independence *ind, uint32_t action, uint64_t *
   add_smaller(ind, action, row, row + ind->words);
 }
 
-/* A row of zeros: the oldest one where there are enough, else a new one; NULL: no memory. */
+/* Returns a zeroed row for the action: a new one, or the oldest if the cache is full. NULL if
+ * the budget is exhausted. */
 static uint64_t *room_for(struct independence *ind, uint32_t action) {
   uint64_t *row = NULL;
   if (ind->n_kept < ind->most)

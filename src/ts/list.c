@@ -1,7 +1,7 @@
-/* list.c - all successors of one state, however many.
+/* list.c - a batch that grows to hold all successors of one state.
  *
- * Searches work in batches of a fixed size; what looks at one state as a whole
- * (the self-check, tools for people) wants all of its successors side by side.
+ * Searches use batches of a fixed size. The self-check and the interactive tools examine a
+ * state as a whole, and need all its successors at once.
  */
 #include "ts/list.h"
 

@@ -1,4 +1,4 @@
-/* list.h - all successors of one state, however many. */
+/* list.h - a batch that grows to hold all successors of one state. */
 #ifndef CAIRN_TS_LIST_H
 #define CAIRN_TS_LIST_H
 
@@ -11,18 +11,17 @@ struct list {
   struct budget *budget;
 };
 
-/* False if the budget is exhausted; the list is empty and can be freed then, too. */
+/* False if the budget is exhausted. The list is then empty, and may still be freed. */
 bool list_open(struct list *, const struct ts_shape *, uint32_t capacity, struct budget *);
 void list_free(struct list *);
 
-/* Replaces the content by the successors of a state, less the actions in `skip`
- * (or NULL). Rows are filled with noise before, so that nothing is taken for
- * written that was not. False if the budget is exhausted, or if the code calls a
- * batch full that is not. */
+/* Replaces the contents with the successors of a state, omitting the actions in `skip`, which
+ * may be NULL. Rows are first filled with noise, to expose bytes that the model fails to write.
+ * False if the budget is exhausted, or if the code wrongly reports a full batch. */
 bool list_fill(struct list *, const struct ts *, const struct ts_code *, const uint8_t *state,
                uint32_t length, const uint64_t *skip);
 
-/* Room for twice as many; what is there stays. False if the budget is exhausted. */
+/* Doubles the capacity and keeps the contents. False if the budget is exhausted. */
 bool list_grow(struct list *);
 
 static inline const uint8_t *list_row(const struct list *list, uint32_t i) {

@@ -11,15 +11,16 @@ enum ts_memory_request {
   TS_MEMORY_RESET,  /* restore the initial contents and forget the mark */
   TS_MEMORY_MARK,   /* remember the current contents */
   TS_MEMORY_REWIND, /* restore the marked contents, if any, to fire an event a second time */
-  TS_MEMORY_COMPARE /* bring `has_changed` up to date */
+  TS_MEMORY_COMPARE /* update `has_changed` */
 };
 
 #define TS_MOST_REQUESTS 64u
 
-/* The trails that the code has asked for by putrail(). Both the code and the search write. */
+/* The trails that embedded C has requested with putrail(). Both the model's code and the search
+ * write to this. */
 struct ts_trail_requests {
   long *next; /* Nr_Trails: the number of the next trail */
-  uint32_t n; /* may be more than there is room for */
+  uint32_t n; /* may exceed TS_MAX_REQUESTS */
   long number[TS_MOST_REQUESTS];
 };
 

@@ -1,4 +1,4 @@
-/* observed.c - values and pairs of values of some states. See observed.h. */
+/* observed.c - records the values, and pairs of values, that slots had. See observed.h. */
 #include "ts/observed.h"
 
 #include <string.h>
@@ -9,12 +9,13 @@ struct watched {
   int32_t last; /* in the state that was added last */
 };
 
-/* Of one of the first slots. */
+/* The list of values of one of the first OBSERVED_SLOTS slots. */
 struct listed {
   uint32_t n;
   bool has_many;
   int32_t value[OBSERVED_VALUES];
-  uint64_t *with[OBSERVED_VALUES]; /* by place, then by the other slot */
+  /* with[i][s]: a bitmap of the values of slot s that occurred together with value[i] */
+  uint64_t *with[OBSERVED_VALUES];
 };
 
 struct observed {
@@ -24,8 +25,8 @@ struct observed {
   uint8_t *row;
   struct watched *watched;
   struct listed *listed;
-  /* Of the state that was added last, by slot: its value as a bit, and what goes with that. 0
-   * and NULL where it has many. */
+  /* By slot, for the state that was added last: the bit of its value, and that value's array in
+   * listed.with. They are 0 and NULL if the slot has too many values to list. */
   uint64_t bit[OBSERVED_SLOTS];
   uint64_t *with[OBSERVED_SLOTS];
 };
@@ -73,7 +74,7 @@ struct observed *observed_open(const struct ts_shape *shape, struct budget *budg
   return o;
 }
 
-/* Where a value is in the list; it->n: nowhere. */
+/* The index of a value in the list, or it->n if it is absent. */
 static uint32_t place_of(const struct listed *it, int32_t value) {
   uint32_t place = 0;
   while (place < it->n && it->value[place] != value)
@@ -81,7 +82,7 @@ static uint32_t place_of(const struct listed *it, int32_t value) {
   return place;
 }
 
-/* One of the first slots has this value now. True: it was not in its list. */
+/* Makes this the current value of a listed slot. True if it was not in the list. */
 static bool list_value(struct observed *o, uint32_t slot, int32_t value) {
   struct listed *it = &o->listed[slot];
   if (it->has_many)
@@ -99,8 +100,8 @@ static bool list_value(struct observed *o, uint32_t slot, int32_t value) {
   return is_new;
 }
 
-/* The value of a slot beside those of all others. True: a pair is new. That is seldom, so the
- * loop that finds it out only reads, and compilers make vector code of it. */
+/* Records the pairs of a slot's current value with those of all other slots. True if a pair is
+ * new. That is rare, so the first loop only reads, which lets compilers vectorise it. */
 static bool add_pairs(struct observed *o, uint32_t slot) {
   uint64_t *with = o->with[slot], fresh = 0;
   if (with == NULL)
@@ -139,14 +140,15 @@ bool observed_add(struct observed *o, const uint8_t *state, uint32_t length) {
   return is_new;
 }
 
-/* A value of one of the first slots as a bit; 0: it is not listed. */
+/* The bit of a listed slot's value in this row, or 0 if the value is not listed. */
 static uint64_t bit_of(const struct observed *o, uint32_t slot, const uint8_t *row) {
   const struct listed *it = &o->listed[slot];
   const uint32_t place = place_of(it, (int32_t)ts_value(&o->watched[slot].slot, row));
   return it->has_many || place == it->n ? 0 : UINT64_C(1) << place;
 }
 
-/* `known`: the bits of the state. */
+/* True if the summary allows `row`, as far as it differs from `state`. `known` holds bit_of()
+ * for each listed slot of `state`. */
 static bool allows(const struct observed *o, const uint8_t *state, const uint64_t *known,
                    const uint8_t *row) {
   uint64_t bit[OBSERVED_SLOTS], fresh = 0;

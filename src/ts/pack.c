@@ -1,19 +1,17 @@
-/* pack.c - the bits of a row that some value needs, and back.
+/* pack.c - builds the packing tables, and packs rows. unpack.c does the reverse.
  *
- * Slots are naturally aligned and at most four bytes long, so none crosses an
- * 8-byte word, and a row packs word by word: the bits under the word's mask move
- * to the low end and are appended to a bit buffer. Where the processor has the
- * instructions pext and pdep (and does not emulate them in microcode, as the
- * first two generations of AMD's Zen do) they do it; elsewhere a word takes six
- * steps, step i moving by 2^i places the bits whose distance has bit i (Warren,
- * Hacker's Delight, sections 7-4 and 7-5; the moves are worked out once here).
+ * Slots are naturally aligned and at most four bytes long, so none crosses an 8-byte word. A
+ * row is therefore packed word by word: the bits under the word's mask move to the low end and
+ * are appended to a bit buffer. The instructions pext and pdep do this if the processor has
+ * them and does not emulate them in microcode, as AMD's Zen 1 and Zen 2 do. Otherwise a word
+ * takes six rounds. Round i shifts by 2^i those bits whose total distance has bit i set
+ * (Warren, Hacker's Delight, sections 7-4 and 7-5). The masks for these rounds are precomputed.
  *
- * A packed string is a little-endian bit string without gaps between words, so
- * equal states have equal packed bytes and the other way round.
+ * A packed state is a little-endian bit string without gaps between words, so two states are
+ * equal exactly if their packed bytes are.
  *
- * In the sparse form words are in whole bytes, so that each is one store, and where the
- * next goes is an addition: which words are zero cannot be predicted, and decides on no
- * branch.
+ * In the sparse form each word takes whole bytes, so it needs just one store and one addition.
+ * Which words are zero is unpredictable, so no branch depends on it.
  */
 #include "ts/pack.h"
 #include "ts/pack_form.h"
@@ -21,9 +19,9 @@
 #include <assert.h>
 #include <string.h>
 
-/* Rows of that many words are long. */
+/* Rows of at least this many words may use the sparse form. */
 #define PACK_LONG     17u
-/* Rows of up to that many words are packed without a loop. */
+/* Rows of at most this many words are packed by unrolled code. */
 #define PACK_UNROLLED 8u
 #define PACK_APART    __attribute__((noinline))
 
@@ -31,6 +29,7 @@ static bool is_narrow(const struct ts_slot *slot) {
   return slot->is_signed && slot->bits > 0 && slot->bits < 8 * slot->bytes;
 }
 
+/* Precomputes the six rounds of the portable pext for a mask. */
 static struct pack_moves moves_for(uint64_t mask) {
   struct pack_moves moves = {{0}};
   uint32_t gap = 0;
@@ -74,7 +73,7 @@ static uint32_t whole_bytes(uint32_t bits) {
 
 static uint32_t bytes_for(const struct pack *p, uint32_t length);
 
-/* What follows from the masks. */
+/* Derives the remaining tables and the maximum packed size from the masks. */
 static void finish_words(struct pack *p, bool sparse) {
   p->marks = sparse ? (p->words + 7) / 8 : 0;
   p->most = p->header + p->marks;
@@ -136,7 +135,7 @@ void pack_force_portable(struct pack *p) {
   p->native = false;
 }
 
-/* Bytes of the dense form of a row of that many bytes. */
+/* The size of the dense form of a state of `length` bytes. */
 static uint32_t bytes_for(const struct pack *p, uint32_t length) {
   return p->header + whole_bytes(p->end[(length + 7) / 8]);
 }
@@ -174,7 +173,7 @@ uint32_t pack_size(const struct pack *p, const uint8_t *packed) {
   return size;
 }
 
-/* The words of a row without gaps; `words` may be more than the row has. */
+/* Writes the dense form of a row, without its header. `words` may exceed the state's length. */
 PACK_INLINE void gather(const struct pack *p, const uint8_t *row, uint32_t words, uint8_t *out,
                         pack_word_of *word) {
   const struct pack_word *w = p->word;
@@ -183,7 +182,7 @@ PACK_INLINE void gather(const struct pack *p, const uint8_t *row, uint32_t words
   for (uint32_t i = 0; i < words; i++) {
     uint64_t value = word(&w[i], &moves[i], pack_load(row + 8 * i));
     buffer |= value << w[i].fill;
-    if (w[i].spill > 0) { /* for one layout always the same way */
+    if (w[i].spill > 0) { /* depends only on the layout, so it is predictable */
       pack_store(out, buffer);
       out += 8;
       buffer = value >> 1 >> (w[i].spill - 1);
@@ -195,7 +194,7 @@ PACK_INLINE void gather(const struct pack *p, const uint8_t *row, uint32_t words
 typedef uint32_t row_of(const struct pack *, const uint8_t *row, uint32_t length,
                         uint8_t *packed);
 
-/* Marks, and the words that are not zero. Returns the bytes of both. */
+/* Writes the bitmap and the nonzero words of the sparse form. Returns their total size. */
 PACK_INLINE uint32_t gather_sparse(const struct pack *p, const uint8_t *row, uint32_t words,
                                    uint8_t *out, pack_word_of *word, pack_marks_of *find) {
   const struct pack_moves *moves = p->moves;
@@ -214,18 +213,18 @@ PACK_INLINE uint32_t gather_sparse(const struct pack *p, const uint8_t *row, uin
   return (uint32_t)(at - out);
 }
 
-/* A row after its header; returns the size of both. */
+/* Packs one row in either form, with its header. Returns the packed size. */
 PACK_INLINE uint32_t pack_one(const struct pack *p, const uint8_t *row, uint32_t length,
                               uint8_t *packed, pack_word_of *word, pack_marks_of *find) {
   uint8_t *out = packed + p->header;
-  memcpy(packed, &length, 4); /* overwritten where there is no or a short header */
+  memcpy(packed, &length, 4); /* partly or wholly overwritten if the header is shorter */
   if (p->marks > 0)
     return p->header + gather_sparse(p, row, (length + 7) / 8, out, word, find);
   gather(p, row, (length + 7) / 8, out, word);
   return bytes_for(p, length);
 }
 
-/* Dense rows of that many words, a constant. */
+/* Packs rows in the dense form. `words` is a constant, so that gather() is unrolled. */
 PACK_INLINE void pack_short(const struct pack *p, const struct ts_batch *batch, uint32_t from,
                             uint32_t to, uint8_t *packed, uint32_t *bytes, uint32_t words,
                             pack_word_of *word) {
@@ -296,8 +295,8 @@ void pack_rows(const struct pack *p, const struct ts_batch *batch, uint32_t from
   (p->native ? pack_all_native : pack_all_portable)(p, batch, from, to, packed, bytes);
 }
 
-/* A row by itself, if it is dense and has few words: then everything fits into registers, and
- * a search that packs one row after the other spends little on the call. Else `rest` does. */
+/* Packs a single row. For dense rows of a few words everything fits into registers, which keeps
+ * the call cheap for searches that pack one row at a time. Other rows are passed to `rest`. */
 PACK_INLINE uint32_t pack_alone(const struct pack *p, const uint8_t *row, uint32_t length,
                                 uint8_t *packed, pack_word_of *word, row_of *rest) {
   uint8_t *out = packed + p->header;

@@ -1,4 +1,5 @@
-/* pack_form.h - the tables that pack.c makes, for it, unpack.c and patch.c. */
+/* pack_form.h - the packing tables and word operations. Private to pack.c, unpack.c and
+ * patch.c. */
 #ifndef CAIRN_TS_PACK_FORM_H
 #define CAIRN_TS_PACK_FORM_H
 
@@ -15,15 +16,17 @@
 
 #define PACK_INLINE static inline __attribute__((always_inline))
 
+/* For the portable pext and pdep: step[i] has the bits that move right by 2^i in round i. */
 struct pack_moves {
   uint64_t step[6];
 };
 
 struct pack_word {
   uint64_t mask;
-  uint8_t fill;  /* dense: bits of earlier words in the eight bytes being filled */
-  uint8_t spill; /* and, if these become full, bits of this word that go in, else 0 */
-  uint8_t bytes; /* sparse: whole bytes of the word's bits */
+  uint8_t fill; /* dense: bits that earlier words take in the current output word */
+  /* dense: if the output word becomes full, the bits of this word that fit; else 0 */
+  uint8_t spill;
+  uint8_t bytes; /* sparse: the bits of `mask`, rounded up to bytes */
 };
 
 struct pack_narrow { /* a signed slot with fewer bits than its bytes hold */
@@ -37,15 +40,15 @@ struct pack {
   uint32_t stride;    /* of rows */
   uint32_t words;     /* of the longest row */
   uint32_t max_bytes; /* of a row */
-  uint32_t header;    /* bytes of the length in front; 0: fixed length */
-  uint32_t marks;     /* bytes of the marks after it; 0: not sparse */
+  uint32_t header;    /* bytes of the length prefix; 0: fixed length */
+  uint32_t marks;     /* bytes of the bitmap that follows it; 0: dense form */
   uint32_t most;      /* bytes of the longest packed row */
   uint32_t n_narrow;
-  bool native;                /* pext and pdep */
+  bool native;                /* use pext and pdep */
   struct pack_word *word;     /* [words] */
   struct pack_moves *moves;   /* [words] */
-  struct pack_narrow *narrow; /* [n_narrow], ascending by offset is not required */
-  uint32_t *end;              /* [words + 1]: bits of the words before */
+  struct pack_narrow *narrow; /* [n_narrow], in any order */
+  uint32_t *end;              /* [words + 1]: total bits of all earlier words */
 };
 
 static inline uint64_t pack_load(const uint8_t *at) {
@@ -58,6 +61,7 @@ static inline void pack_store(uint8_t *at, uint64_t word) {
   memcpy(at, &word, sizeof word);
 }
 
+/* The portable pext: moves the bits under `mask` to the low end of the word. */
 static inline uint64_t pack_squeeze(uint64_t word, uint64_t mask,
                                     const struct pack_moves *moves) {
   word &= mask;
@@ -68,7 +72,7 @@ static inline uint64_t pack_squeeze(uint64_t word, uint64_t mask,
   return word;
 }
 
-/* The bits of a word under its mask. */
+/* The portable and the native pext, with the common type pack_extract_fn. */
 PACK_INLINE uint64_t pack_squeezed(const struct pack_word *w, const struct pack_moves *moves,
                                    uint64_t word) {
   return pack_squeeze(word, w->mask, moves);
@@ -87,8 +91,8 @@ PACK_BMI2 static inline uint64_t pack_extracted(const struct pack_word *w,
 typedef uint64_t pack_word_of(const struct pack_word *, const struct pack_moves *,
                               uint64_t word);
 
-/* Which of n words, at most 64, are not zero. Bits outside of the mask are zero too, or
- * copies of one that is inside. */
+/* A bitmap of the nonzero words among [from, n), where n <= 64. No mask is needed: the bits
+ * outside it are zero, or copies of a sign bit inside it. */
 PACK_INLINE uint64_t pack_marks_plain(const uint8_t *row, uint32_t from, uint32_t n) {
   uint64_t marks = 0;
   for (uint32_t i = from; i < n; i++)
@@ -118,7 +122,7 @@ PACK_BMI2 static inline uint64_t pack_marks_native(const uint8_t *row, uint32_t 
 
 typedef uint64_t pack_marks_of(const uint8_t *row, uint32_t n);
 
-/* Of the row that this is, in bytes. */
+/* The length in bytes of the state when it is unpacked. */
 static inline uint32_t pack_length(const struct pack *p, const uint8_t *packed) {
   uint32_t length = 0;
   if (p->header == 0)

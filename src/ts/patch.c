@@ -1,5 +1,8 @@
-/* patch.c - the same: runs of bytes between changed words are copied, which is where a long row
- * is mostly. Words after a row's end are zero, so that the form is the same for all lengths. */
+/* patch.c - packs a successor by patching its packed parent. See patch.h.
+ *
+ * Most of a long row lies between the changed words, and is copied in runs of bytes. Words
+ * beyond a state's end are zero and take no space, so a change of length needs no special case.
+ */
 #include "ts/patch.h"
 
 #include "ts/pack_form.h"
@@ -7,17 +10,17 @@
 
 #include "base/bits.h"
 
-/* Rows of that many words are worth it: shorter ones are packed in the time that it takes to
- * copy the runs. */
+/* Patching pays off from this many words on. A shorter row is packed in the time that copying
+ * the runs would take. */
 #define PATCH_LEAST 64u
 
 struct patch {
   struct budget *budget;
   const struct pack *pack;
-  const uint8_t *from;                  /* packed */
-  struct words_range part[WORDS_PARTS]; /* by bit of an edge's mask */
-  struct ts_rows listed;                /* the shape's */
-  uint32_t at[];                        /* [words + 1]: where each word is in it */
+  const uint8_t *from;                  /* the packed parent */
+  struct words_range part[WORDS_PARTS]; /* by bit of ts_edge.changed */
+  struct ts_rows listed;                /* ts_shape.words */
+  uint32_t at[];                        /* [words + 1]: the offset of each word in `parent` */
 };
 
 bool patch_is_long(const struct ts_shape *shape) {
@@ -62,11 +65,12 @@ void patch_from(struct patch *patch, const uint8_t *packed) {
   patch->at[p->words] = at;
 }
 
-/* Words [from, to) of a row; returns where the next goes. */
+/* Packs a range of words to `out`, and updates their bits in the bitmap. Returns the new end of
+ * the output. */
 PACK_INLINE uint8_t *put_words(const struct pack *p, const uint8_t *row, struct words_range r,
                                uint8_t *mark, uint8_t *out, pack_word_of *word,
                                pack_marks_of *find) {
-  enum { STEP = 56 }; /* whose marks are in eight bytes, wherever they begin */
+  enum { STEP = 56 }; /* this many bits fit into eight bytes at any bit offset */
   for (uint32_t from = r.from; from < r.to; from += STEP) {
     uint32_t n = r.to - from < STEP ? r.to - from : STEP;
     uint64_t marks = find(row + 8 * (size_t)from, n), all = pack_load(mark + from / 8);
@@ -81,13 +85,13 @@ PACK_INLINE uint8_t *put_words(const struct pack *p, const uint8_t *row, struct 
   return out;
 }
 
-/* How far a row is: words before `done` are packed, and `out` is where the next goes. */
+/* The output so far: the words before `done` are packed, and end at `out`. */
 struct patched {
   uint8_t *packed, *out;
   uint32_t done;
 };
 
-/* Copies the words before a changed range, and packs that. */
+/* Copies the unchanged words before a range from the parent, and packs the range. */
 PACK_INLINE void put_range(const struct patch *patch, const uint8_t *row, struct words_range r,
                            struct patched *to, pack_word_of *word, pack_marks_of *find) {
   const struct pack *p = patch->pack;

@@ -1,32 +1,32 @@
-/* patch.h - a packed state from that of the state which it was reached from.
+/* patch.h - packs a successor by patching the packed form of its parent.
  *
- * An event changes a few components of a state. Where rows are long, most of the time of
- * packing goes to words that are as they were. So the state that was expanded is looked at
- * once, for where each of its words is; of its successors the words of changed components are
- * packed, and all else is copied.
+ * An event changes only a few components, so packing a long row spends most of its time on
+ * unchanged words. Instead, the packed parent is scanned once to find the offset of each word.
+ * For each successor, only the words of changed components are packed, and the rest is copied.
  */
 #ifndef CAIRN_TS_PATCH_H
 #define CAIRN_TS_PATCH_H
 
 #include "ts/pack.h"
 
-struct patch; /* a worker's own */
+struct patch; /* one for each worker */
 
-/* Whether rows of this shape are so long that packing them so may be faster. */
+/* True if the rows of this shape are long enough for patching to pay off. */
 bool patch_is_long(const struct ts_shape *);
-/* Whether it is: they are also packed in the sparse form, and components ascend. */
+/* True if patching should be used: rows are long, the form is sparse, and the components are in
+ * ascending order. */
 bool patch_is_of_use(const struct pack *, const struct ts_shape *);
 
 /* NULL if the budget is exhausted. */
 struct patch *patch_open(const struct pack *, const struct ts_shape *, struct budget *);
 void patch_close(struct patch *);
-/* Bytes that one takes. */
+/* The memory that one `struct patch` takes. */
 size_t patch_bytes(const struct pack *);
 
-/* The packed state that following rows were reached from; it stays where it is. */
+/* Sets the parent for later calls of patch_row(). It is not copied, so it must not move. */
 void patch_from(struct patch *, const uint8_t *packed);
 
-/* The same as pack_row() of a row that this event led to from that state. */
+/* Gives the same result as pack_row(), for a row that the edge leads to from the parent. */
 uint32_t patch_row(const struct patch *, const uint8_t *row, const struct ts_edge *,
                    uint8_t *packed);
 

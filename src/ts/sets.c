@@ -1,10 +1,10 @@
-/* sets.c - the read and write sets of a shape, item by item. */
+/* sets.c - iteration and membership tests for read and write sets. See sets.h. */
 #include "ts/sets.h"
 
 void sets_begin(struct sets_walk *w, const struct ts_shape *shape, const struct ts_rows *rows,
                 uint32_t row) {
   *w = (struct sets_walk){.shape = shape};
-  if (rows->start == NULL || rows->item == NULL) /* no row has anything */
+  if (rows->start == NULL || rows->item == NULL) /* all sets are empty */
     return;
   w->item = rows->item + rows->start[row];
   w->end = rows->item + rows->start[row + 1];

@@ -1,8 +1,8 @@
-/* ts.c - the services that every ts gets for free.
+/* ts.c - helper functions that work on every transition system.
  *
- * Firing one event is not a function of its own in the compiled code: the
- * successor function with a cursor and room for one row does it, so there is
- * one text of each effect and nothing that could disagree.
+ * Compiled models have no separate function to fire one event. ts_fire() calls successors()
+ * with a cursor and a batch of one row, so each effect is compiled only once and two versions
+ * cannot disagree.
  */
 #include "ts/ts.h"
 
@@ -34,7 +34,8 @@ int64_t ts_value(const struct ts_slot *slot, const uint8_t *state) {
   }
 }
 
-/* "r[].in.a[]" with the number of an element, counted as they are. */
+/* Writes the name of element `number`: fills the indices into a pattern such as "r[].in.a[]",
+ * in row-major order. */
 static void element_name(const struct ts_variable *v, uint32_t number, char *text,
                          size_t size) {
   uint32_t rest = v->n_slots, k = 0;

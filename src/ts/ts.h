@@ -1,22 +1,25 @@
-/* ts.h - what a model is, for everything after the front ends.
+/* ts.h - the next-state interface: a model as a transition system.
  *
- * The one door between the two wings of the program: the language wing makes a
- * ts, the search wing uses it, and neither includes a header of the other.
+ * This is the interface between the front ends and the searches. A front end builds a `struct
+ * ts`, a search explores it, and neither includes a header of the other.
  *
- * A ts is facts (the shape, constant data for reports and reductions) and
- * behaviour (the code, a table of functions). The rules every ts keeps:
- *   - states are byte strings; bytes that belong to nothing live are zero, so
- *     states compare and hash as bytes;
- *   - slots are little-endian, naturally aligned, and do not overlap;
- *   - the order of a state's events is the same under every compiler;
- *   - read and write sets may be too large, never too small: the decorator
- *     ts_check() tests this by running the model.
- * The code may be swapped (for a faster compilation of the same text) at any
- * time: callers fetch it with ts_code() once per expansion. Old code stays
- * callable as long as the ts lives.
+ * A ts has two parts. Its *shape* is constant data for reports and reductions: the layout of
+ * the state vector, the actions, their read and write sets. Its *code* is a table of functions,
+ * above all successors() (see abi.h). A *decorator* is a ts that wraps another one, such as the
+ * product with a claim. Every ts obeys these rules:
+ *   - A state is a byte string whose unused bytes are zero, so states can be compared and
+ *     hashed as bytes.
+ *   - A *slot* is one number in the state vector. Slots are little-endian, naturally aligned,
+ *     and do not overlap.
+ *   - The order of a state's events is the same under every compiler.
+ *   - Read and write sets may be too large, but never too small. The self-check
+ *     (check/self_check.h) tests this by running the model.
  *
- * What is kept simple on purpose: one slot per array element, so that a read or
- * write set is a set of slots.
+ * The code may be replaced at any time by a faster compilation of the same text, so callers
+ * fetch it with ts_code() once per expansion. Old code stays callable as long as the ts lives.
+ *
+ * For simplicity, each array element has its own slot, so a read or write set is a set of
+ * slots.
  */
 #ifndef CAIRN_TS_TS_H
 #define CAIRN_TS_TS_H
@@ -28,20 +31,20 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* The longest state vector taken, in bytes. */
+/* The longest supported state vector, in bytes. */
 #define TS_MAX_BYTES 65536u
 
-/* A relation, all rows in one array: row i is item[start[i]] to item[start[i+1]-1]. */
+/* Lists of numbers, stored in one array: list i is item[start[i]] to item[start[i+1]-1]. */
 struct ts_rows {
   const uint32_t *start;
   const uint32_t *item;
 };
 
-struct ts_range { /* n slots from `first` on */
+struct ts_range { /* n slots, starting at `first` */
   uint32_t first, n;
 };
 
-struct ts_place { /* a place in the user's text; file NULL: none */
+struct ts_place { /* a position in the source text; `file` is NULL if there is none */
   const char *file;
   uint32_t line, column;
 };
@@ -51,19 +54,20 @@ struct ts_variable { /* a variable, array, control location or channel part */
   uint32_t component;
   uint32_t first_slot, n_slots;
   bool is_array, is_location;
-  bool is_hidden; /* not shown to people: the model prints its states itself */
-  /* How an element is written, with "[]" for each index ("r[].in.a[]"), and how many values
-   * each index has; NULL: the name and one index. */
+  bool is_hidden; /* omitted from reports, because the model prints its own states */
+  /* The pattern for an element's name, with "[]" for each index ("r[].in.a[]"), and the number
+   * of values of each index. If NULL, an element is written as the name with one index. */
   const char *element;
   const uint32_t *extent;
-  bool is_channel;           /* its values are numbers of channels */
-  uint32_t channel;          /* it holds messages of notes->channel[channel - 1]; 0: of none */
+  bool is_channel;           /* its values are channel numbers */
+  uint32_t channel;          /* holds messages of notes->channel[channel - 1], or 0 */
   const char *const *values; /* names of the values, or NULL */
   uint32_t n_values;
   const char *type; /* as the language names it */
   struct ts_place place;
-  /* Where processes come and go, frames overlap: the variable is there only while slot
-   * `given` has a value from given_least to given_most; given_most 0: always. */
+  /* Processes that exist at different times may share a part of the state vector. The variable
+   * exists only while slot `exists_slot` has a value from exists_min to exists_max. If
+   * exists_max is 0, it always exists. */
   uint32_t given, given_least, given_most;
 };
 
@@ -71,35 +75,36 @@ struct ts_slot { /* one number in the state vector */
   uint32_t variable, index;
   uint32_t offset; /* first byte in the vector */
   uint8_t bytes;   /* 1, 2 or 4 */
-  uint8_t bits;    /* that its range needs, 0 to 8 * bytes; the others are zero,
-                    * or for a signed slot copies of the sign */
+  /* The bits that its range needs, 0 to 8 * bytes. The remaining bits are zero, or copies of
+   * the sign in a signed slot. */
+  uint8_t bits;
   bool is_signed;
 };
 
-struct ts_component { /* globals, a process, a channel */
+struct ts_component { /* the globals, a process or a buffered channel */
   const char *name;
   uint32_t first_slot, n_slots;
   uint32_t offset, bytes;
 };
 
 struct ts_mover {        /* one process's part of an action */
-  uint32_t component;    /* who moves; TS_NONE: nobody in particular */
-  const char *name;      /* of who moves; NULL: the component's */
+  uint32_t component;    /* the process that moves, or TS_NONE */
+  const char *name;      /* of the process; NULL: use the component's name */
   const char *from, *to; /* control locations, or NULL */
   const char *text;      /* the statement on one line */
   struct ts_place place;
 };
 
 struct ts_action {
-  uint32_t n_movers; /* 2 for a handshake, n for a synchronous step */
+  uint32_t n_movers; /* 2 for a rendezvous, n for a synchronous step */
   const struct ts_mover *mover;
 };
 
 enum ts_property_kind {
   TS_PROPERTY_ASSERTION,
   TS_PROPERTY_INVARIANT,
-  TS_PROPERTY_CLAIM,  /* of a product: a claim has come to its end */
-  TS_PROPERTY_FORMULA /* of a product: whatever follows, a formula is violated */
+  TS_PROPERTY_CLAIM,  /* in a product: a never claim has terminated */
+  TS_PROPERTY_FORMULA /* in a product: every continuation violates the formula */
 };
 
 struct ts_property { /* must hold in every state */
@@ -108,7 +113,7 @@ struct ts_property { /* must hold in every state */
   struct ts_place place;
 };
 
-/* A condition that claims ask about; false is no error. */
+/* An atomic proposition of a claim. Unlike a property, it may be false. */
 struct ts_atom {
   const char *text;
 };
@@ -116,57 +121,61 @@ struct ts_atom {
 struct claim;
 struct claim_part;
 
-/* What the user wants to know of each state: a number. */
+/* A numeric expression that the user wants evaluated in each state. */
 struct ts_measure {
   const char *text;
-  int64_t least, most; /* that it can be */
+  int64_t least, most; /* bounds on its value */
 };
 
+/* An error that an event can raise. By default it is a model error, such as a division by
+ * zero. */
 struct ts_fault {
-  const char *message; /* one sentence without the place */
+  const char *message; /* one sentence, without the position */
   struct ts_place place;
-  bool is_assertion; /* also where the event has no successor, because it never ends */
-  bool is_limit;     /* of this program: no mistake in the model */
-  bool is_trace;     /* a trace of the model is violated: an assertion of another name */
-  bool is_exclusive; /* a channel is used that another process claims: a model error likewise */
+  bool is_assertion; /* even if the event never ends, and so has no successor */
+  bool is_limit;     /* a limit of Cairn, not a mistake in the model */
+  bool is_trace;     /* an assertion that is reported as a violated `trace` */
+  bool is_exclusive; /* a model error that is reported as a violated `xr` or `xs` */
 };
 
-/* A statement of the model, for what was never reached: that of all instances. */
+/* A statement, for the report of unreached code. All instances of a process template share
+ * it. */
 struct ts_statement {
-  const char *process, *text; /* the template's name */
+  const char *process, *text; /* `process` is the template's name */
   struct ts_place place;
-  struct ts_place called; /* of an inlined text: where it is called, */
-  const void *call;       /* and which call that is */
-  bool is_plain;          /* an else, a skip, a jump: there is nothing to say of it */
+  struct ts_place called; /* for a statement of an inline: the position of the call */
+  const void *call;       /* identifies that call */
+  bool is_plain;          /* else, skip or a jump: not worth reporting */
   bool is_end;            /* the end of the process */
-  bool is_first;          /* control is there from the beginning */
-  uint32_t from, to;      /* places of control, numbered over all templates */
-  uint32_t starts;        /* the place where a process begins that it runs, or TS_NONE */
+  bool is_first;          /* control is here from the start */
+  uint32_t from, to;      /* control locations, numbered across all templates */
+  uint32_t starts;        /* initial location of the process that it runs, or TS_NONE */
 };
 
-struct ts_print {     /* what a print statement prints */
-  const char *format; /* conversions d u x o c, and e: the name of a symbol */
+struct ts_print {     /* a print statement */
+  const char *format; /* with conversions d, u, x, o, c, and e for a symbol's name */
   struct ts_place place;
 };
 
 struct ts_field { /* of a message */
   uint32_t n_values;
   const char *const *values; /* names of the values, or NULL */
-  bool is_channel;           /* the values are numbers of channels */
+  bool is_channel;           /* the values are channel numbers */
   bool is_signed;
-  uint8_t bits; /* to which values are cut when they are sent */
+  uint8_t bits; /* values are truncated to this width when sent */
 };
 
-/* The n-th one that is there in a state is channel number n. */
+/* A channel. In a state, channel number n is the n-th of those that exist there. */
 struct ts_channel {
-  const char *name; /* "c[1]", or "P[2]:c" of a process's own */
+  const char *name; /* "c[1]", or "P[2]:c" if it is local to a process */
   uint32_t capacity, n_fields;
   const struct ts_field *field;
-  /* Only with a capacity: its slots in a row; that of the number of messages; per field that
-   * of the oldest message, after which the next ones follow. */
+  /* Buffered channels only. The channel occupies n_slots slots from `first`, and slot `count`
+   * holds the number of messages. cells[f] is the slot of field f of the oldest message; the
+   * same field of later messages follows it. */
   uint32_t first, n_slots, count;
   const uint32_t *cells;
-  uint32_t given, given_least, given_most; /* as of a variable */
+  uint32_t given, given_least, given_most; /* as in ts_variable */
 };
 
 /* Which statements may be merged. This decides what the events of a model are, so trails and
@@ -177,13 +186,13 @@ enum ts_merging {
   TS_MERGE_LEGACY /* of trail format 3 and checkpoint format 14: also merges atomic loops */
 };
 
-/* What is wrong with a net where no single state or event is at fault. An error of that kind
- * has the index TS_FLAWS * node + flaw; ts_explain.flaw() puts it into words. */
+/* Errors of a Petri net that no single state or event causes. Such an error has the index
+ * TS_FLAWS * node + flaw, which ts_explain.flaw() describes. */
 enum ts_flaw {
   TS_UNBOUNDED,      /* node: a place that the last events of the trail fill forever */
   TS_NO_COMPLETION,  /* no final marking can be reached after the trail */
-  TS_NEVER_FIRES,    /* node: a transition of the text; the trail is empty */
-  TS_NOT_LIVE,       /* node: the same, which cannot fire after the trail */
+  TS_NEVER_FIRES,    /* node: a transition of the source text; the trail is empty */
+  TS_NOT_LIVE,       /* node: such a transition, which can never fire after the trail */
   TS_NOT_REVERSIBLE, /* the initial marking cannot be reached after the trail */
   TS_FLAWS = 8
 };
@@ -193,61 +202,63 @@ struct ts_explain;
 struct ts_facts;
 struct ts_shape;
 
-/* How a model prints what its shape cannot say; a NULL function: as the shape says. */
+/* Functions with which a model prints itself. Where one is NULL, reports use the names and
+ * texts in the shape. Call them through describe/wording.h. */
 struct ts_words {
-  const struct ts_shape *shape; /* the model's own: whose slots, events and states these know */
-  /* The value of a slot in a state. */
+  const struct ts_shape *shape; /* the model's own shape, to which the arguments refer */
+  /* Prints the value of a slot. */
   void (*value)(const struct ts_shape *, uint32_t slot, const uint8_t *state, char *text,
                 size_t size);
-  /* What an event does in a state, in place of the text of its action. */
+  /* Prints what an event does in a state. This replaces the text of its action. */
   void (*event)(const struct ts_shape *, struct ts_event, const uint8_t *state, char *text,
                 size_t size);
-  /* A whole state, in lines, to be shown beside the values of its variables. */
+  /* Prints a whole state, as lines that are shown in addition to its variables. */
   void (*state)(const struct ts_shape *, const uint8_t *state, char *text, size_t size);
 };
 
-/* What only models of some languages have to tell, for reports. */
+/* Information for reports that only some languages provide. */
 struct ts_notes {
   const struct ts_words *words;     /* or NULL */
   const struct ts_explain *explain; /* ts/describe/explain.h, or NULL */
-  const char *const *unasked;       /* names of claims that were not taken from the text */
+  const char *const *unasked;       /* names of claims in the text that were not loaded */
   uint32_t n_unasked;
-  uint32_t
-      claim_start;    /* the change that a claim makes to the initial state, plus 1; 0: none */
-  uint32_t n_asserts; /* assertions in the text */
-  bool has_accepting, has_progress; /* labels, in processes of the system */
-  uint32_t n_places;                /* of control, in statements */
+  uint32_t claim_start; /* 1 + the change that a claim applies to the initial state, or 0 */
+  uint32_t n_asserts;   /* assertions in the text */
+  bool has_accepting, has_progress; /* whether any process has such a label */
+  uint32_t n_places;                /* control locations that `statement` refers to */
   uint32_t n_statements, n_prints, n_channels, n_symbols;
-  const struct ts_statement *statement; /* for ts_batch.reached */
+  const struct ts_statement *statement; /* indexed like ts_batch.reached */
   const struct ts_print *print;
   const struct ts_channel *channel;
-  const char *const *symbol; /* [value]: or NULL */
+  const char *const *symbol; /* the name of each value, or NULL */
 };
 
+/* The constant description of a model. Each array `x` has n_xs elements. */
 struct ts_shape {
-  const char *name;       /* of the model: its file name */
-  uint64_t model_hash;    /* of text and options that change its meaning */
+  const char *name;       /* the model's file name */
+  uint64_t model_hash;    /* of the text and the options that change its meaning */
   uint32_t max_bytes;     /* longest vector */
   bool fixed_length;      /* all vectors have max_bytes bytes */
   bool deadlock_is_error; /* unless the user says otherwise */
-  bool has_ends;          /* states may end properly: a deadlock is an invalid end state */
-  const char *const *unchecked; /* properties of the model that are not checked yet */
+  bool has_ends;          /* valid end states exist, so a deadlock is an invalid end state */
+  const char *const *unchecked; /* properties in the model that Cairn does not check */
   uint32_t n_unchecked;
   uint32_t n_initial;
-  /* The model is laid out for this many processes; 0: as it does by itself. An event that would
-   * need more is the model error no_place - 1 (no_place 0: there is none such), and says
-   * nothing about the model, only that it has to be laid out for more. */
-  uint32_t places, no_place; /* of a net, `places` is the bits of counters that were widened */
+  /* The state vector is laid out for `process_slots` processes; 0 means the model's default. An
+   * event that needs more raises fault no_slot_fault - 1 (0: no event can). That is not an
+   * error of the model, which has to be laid out again with more process slots. In a net,
+   * `process_slots` is the number of bits of the widened counters. */
+  uint32_t places, no_place;
   uint32_t n_variables, n_slots, n_components, n_actions, n_properties, n_faults, n_truncations;
-  uint32_t most_events;       /* bound on one state's events, or TS_NONE: none known */
-  uint32_t most_predecessors; /* the same of events that lead to it; 0: none known */
+  uint32_t most_events;       /* bound on the events of one state; TS_NONE: unknown */
+  uint32_t most_predecessors; /* bound on the events into one state; 0: unknown */
   const struct ts_variable *variable;
   const struct ts_slot *slot;
   const struct ts_component *component;
   const struct ts_action *action;
   const struct ts_property *property;
   const struct ts_fault *fault;
-  const struct ts_place *truncation; /* assignments that may cut a value */
+  const struct ts_place *truncation; /* assignments that may truncate a value */
   const struct ts_notes *notes;      /* NULL: none; see ts_notes() */
   uint32_t n_measures;
   const struct ts_measure *measure; /* for ts_code.measure */
@@ -256,23 +267,23 @@ struct ts_shape {
   uint32_t n_changes;
   struct ts_rows changes; /* for ts_code.change: the slots that each may write */
   uint32_t n_claims;
-  const struct claim *claim;      /* what the model says of its infinite runs; see ts/claim.h */
-  uint32_t n_marks;               /* of a product: for ts_code.marks, at most 64 */
-  const struct claim *product_of; /* the claim that runs in it; NULL: this is no product */
-  const struct claim_part *claim_part; /* of that, by its state: ts/product/claim_sccs.h */
-  /* What an action's guard and effect may look at and change. An item below n_slots is that
-   * slot, any other one all slots of a group: groups are shared, so that sets stay short where
-   * arrays are long or processes many. Group g is group[group_start[g]] to
-   * group[group_start[g+1]-1], ascending, without overlaps. See ts/sets.h. */
+  const struct claim *claim; /* properties of infinite runs; see ts/claim.h */
+  uint32_t n_marks;          /* in a product: acceptance marks for ts_code.marks, at most 64 */
+  const struct claim *product_of; /* the claim of this product; NULL if it is not a product */
+  const struct claim_part *claim_part; /* by state of that claim; see ts/product/claim_sccs.h */
+  /* By action: what its guard and effect may read and write. An item below n_slots is that
+   * slot, and item n_slots + g stands for all slots of group g. Actions share groups, which
+   * keeps the sets short with long arrays or many processes. Group g is group[group_start[g]]
+   * to group[group_start[g+1]-1], ascending and disjoint. See ts/sets.h. */
   struct ts_rows reads, writes;
-  /* Of each action the words of eight bytes that it may change, ascending; start NULL: they are
-   * not listed. Where rows are long, this is far less than the words of its components. */
+  /* By action: the 8-byte words that it may change, ascending. `start` is NULL if they are not
+   * listed. In long states these are far fewer than the words of the changed components. */
   struct ts_rows words;
   uint32_t n_groups;
   const uint32_t *group_start;
   const struct ts_range *group;
-  const struct ts_facts *facts;     /* ts/check/merge_dead.h, the same */
-  const struct ts_control *control; /* ts/control.h, where it was asked for; NULL: not known */
+  const struct ts_facts *facts;     /* ts/check/merge_dead.h; NULL unless requested */
+  const struct ts_control *control; /* ts/control.h; NULL unless requested and known */
 };
 
 /* The notes of a shape, or empty ones. */
@@ -282,16 +293,16 @@ static inline const struct ts_notes *ts_notes(const struct ts_shape *shape) {
 }
 
 struct ts {
-  const struct ts_pieces *pieces; /* first, see abi.h; NULL: there are none */
+  const struct ts_pieces *pieces; /* embedded C, or NULL; must be first (see abi.h) */
   const struct ts_shape *shape;
   _Atomic(const struct ts_code *) code;
-  const void *self; /* for decorators and models written in C */
-  /* The one around the model that remembers something of the states that it was asked about
-   * (ts/unmatched.h): a search begins with nothing. NULL: there is none. */
+  const void *self; /* private data of a decorator or of a model written in C */
+  /* The decorator that keeps data about the states it has seen (ts/unmatched.h), or NULL. It is
+   * reset before each search. */
   struct ts *remembers;
   struct ts_memory *memory; /* ts/memory.h; NULL: the model has none */
-  /* Its code keeps something between calls, so only one thread may search it. Otherwise any
-   * number of threads may call it at once, each with its own batch. */
+  /* The code keeps data between calls, so only one thread may use it. Otherwise any number of
+   * threads may call it at once, each with its own batch. */
   bool is_serial;
 };
 
@@ -299,40 +310,41 @@ static inline const struct ts_code *ts_code(const struct ts *ts) {
   return atomic_load_explicit(&ts->code, memory_order_acquire);
 }
 
-/* Stride of rows for this shape: max_bytes rounded up to 8. */
+/* The size of a row, which is a buffer for one state: max_bytes rounded up to a multiple of
+ * 8. */
 static inline uint32_t ts_stride(const struct ts_shape *shape) {
   return (shape->max_bytes + 7u) & ~7u;
 }
 
-/* Copies a state into a row of the stride, whose other bytes become zero. */
+/* Copies a state into a row and zeroes the rest of the row. */
 void ts_copy(const struct ts_shape *, uint8_t *row, const uint8_t *state, uint32_t length);
 
 /* The value of a slot in a state. */
 int64_t ts_value(const struct ts_slot *, const uint8_t *state);
 
-/* Writes the lowest bytes of a value, as a slot of so many keeps it. */
+/* Writes the lowest `bytes` bytes of a value in little-endian order, as a slot holds them. */
 static inline void ts_write(uint8_t *at, uint32_t bytes, uint32_t value) {
   for (uint32_t i = 0; i < bytes; i++)
     at[i] = (uint8_t)(value >> (8 * i));
 }
 
-/* The name of a slot: of its variable, or of its element of the array; cut to `size`. */
+/* Writes the name of a slot's variable or array element, truncated to `size` bytes. */
 void ts_slot_name(const struct ts_shape *, uint32_t slot, char *text, size_t size);
 
-/* Whether a slot belongs to something that is there in this state. */
+/* True if the slot's variable exists in this state; see ts_variable.exists_slot. */
 bool ts_is_there(const struct ts_shape *, uint32_t slot, const uint8_t *state);
 
-/* The channel that has this number in a state: an index, or TS_NONE. */
+/* The index in notes->channel of the channel with this number in a state, or TS_NONE. */
 uint32_t ts_channel_numbered(const struct ts_shape *, int64_t number, const uint8_t *state);
 
-/* Whether a state without events is a proper end. */
+/* True if a state without events is a valid end state, and so not a deadlock. */
 bool ts_ends(const struct ts *, const uint8_t *state, uint32_t length);
 
-/* Fires exactly one event into *edge and `row` (stride bytes). False if it is
- * not enabled in that state. */
+/* Fires one event, and writes the result to *edge and `row` (ts_stride() bytes). False if the
+ * event is not enabled in the state. */
 bool ts_fire(const struct ts *, const uint8_t *state, uint32_t length, struct ts_event,
              struct ts_edge *edge, uint8_t *row);
-/* The same, and shows what happens inside (NULL: nothing). */
+/* Like ts_fire(), and records the event's inner steps in the trace, unless that is NULL. */
 bool ts_fire_traced(const struct ts *, const uint8_t *state, uint32_t length, struct ts_event,
                     struct ts_edge *edge, uint8_t *row, struct ts_trace *);
 

@@ -1,12 +1,12 @@
-/* unmatched.c - a decorator for models in which some bytes of a state do not tell it from
- * others.
+/* unmatched.c - a decorator that hides the state bytes that are not compared. See unmatched.h.
  *
- * Those bytes are zero in every state that goes out, so that any store and order will do. They
- * are kept here, once for each state that was met, and put back before the model is asked.
+ * These bytes are zero in every state that the decorator returns, so it works with any store
+ * and search order. It keeps them in its own hash table, once for each recorded state, and
+ * restores them before it calls the model.
  *
- * A state is met when one that leads to it is expanded for the first time, and all of its
- * successors are met then, in the order of events. So it does not matter in which pieces they
- * are asked for, and the way to an error gives the same states when it is gone again.
+ * When a state is expanded for the first time, all its successors are recorded at once, in the
+ * order of their events. So the result does not depend on the batches in which the search
+ * requests them, and replaying a counterexample gives the same states.
  */
 #include "ts/unmatched.h"
 
@@ -23,24 +23,25 @@
 enum {
   LIST = 32,
   FIRST_PLACES = 1024,
-  ROOM = 16 /* what pack_row() may write beyond, and more */
+  ROOM = 16 /* more than pack_row() may write beyond a packed state */
 };
 
 struct unmatched {
   struct forward forward;
-  struct ts_shape shape; /* without bits for what is always zero */
+  struct ts_shape shape; /* a copy in which the unmatched slots have 0 bits */
   struct ts_slot *slot;
   const struct ts_range *range;
   uint32_t n_ranges, n_bytes;
   struct budget *budget;
   struct pack *pack;
   struct list list;
-  uint8_t *full, *packed; /* a state with its bytes; one without them */
-  uint8_t *bytes;         /* of the state that was asked about last */
-  /* An entry: the bytes, whether the state was expanded, the state. */
+  uint8_t *full, *packed; /* scratch: a state with its unmatched bytes, and a packed one */
+  uint8_t *bytes;         /* the unmatched bytes of the state that was restored last */
+  /* Each entry has the unmatched bytes, a byte that is 1 once the state was expanded, and the
+   * packed state. */
   uint8_t *entries;
   uint64_t used, room;
-  uint64_t *place; /* hash table: where in entries, + 1 */
+  uint64_t *place; /* hash table of 1 + offset in `entries`; 0: empty */
   uint64_t n_places, n;
   atomic_bool stop;
   const atomic_bool *stop_before;
@@ -51,6 +52,7 @@ static struct unmatched *unmatched_of(const struct ts *ts) {
   return forward_of(ts);
 }
 
+/* Notes that memory ran out, and asks the search to stop. */
 static void fail(struct unmatched *u) {
   if (u->spent)
     return;
@@ -59,14 +61,14 @@ static void fail(struct unmatched *u) {
   u->stop_before = clock_stop_by(&u->stop);
 }
 
-/* ---- bytes ---- */
+/* ---- the unmatched bytes ---- */
 
 static void put_bytes(const struct unmatched *u, uint8_t *row, const uint8_t *bytes) {
   for (uint32_t i = 0; i < u->n_ranges; bytes += u->range[i++].n)
     memcpy(row + u->shape.slot[u->range[i].first].offset, bytes, u->range[i].n);
 }
 
-/* Out of the row. */
+/* Moves the unmatched bytes from the row to `bytes`, leaving zeros. */
 static void take_bytes(const struct unmatched *u, uint8_t *row, uint8_t *bytes) {
   for (uint32_t i = 0; i < u->n_ranges; bytes += u->range[i++].n) {
     uint8_t *at = row + u->shape.slot[u->range[i].first].offset;
@@ -75,7 +77,7 @@ static void take_bytes(const struct unmatched *u, uint8_t *row, uint8_t *bytes) 
   }
 }
 
-/* ---- states that were met ---- */
+/* ---- the table of recorded states ---- */
 
 static uint64_t hash_entry(const struct unmatched *u, uint64_t at) {
   const uint8_t *state = u->entries + at + u->n_bytes + 1;
@@ -101,7 +103,8 @@ static bool grow_places(struct unmatched *u) {
   return true;
 }
 
-/* The place of a state, which is packed by this; free if it was not met. */
+/* Returns the state's bucket, which is empty if the state is not recorded. Leaves copies of the
+ * state in u->full and u->packed. */
 static uint64_t *find(struct unmatched *u, const uint8_t *state, uint32_t length) {
   memcpy(u->full, state, length);
   memset(u->full + length, 0, ts_stride(&u->shape) - length);
@@ -120,7 +123,8 @@ static uint8_t *known(struct unmatched *u, const uint8_t *state, uint32_t length
   return at == 0 ? NULL : u->entries + at - 1;
 }
 
-/* Takes the bytes out of a state, and keeps them if they are those with which it is entered. */
+/* Removes the unmatched bytes from a state and records them if the state is new. In a
+ * depth-first search they also replace those of a state that is not yet expanded. */
 static void meet(struct unmatched *u, uint8_t *state, uint32_t length) {
   const uint64_t most = u->n_bytes + 1 + pack_bytes(u->pack) + ROOM;
   while (u->room - u->used < most && !u->spent) {
@@ -152,8 +156,8 @@ static void meet(struct unmatched *u, uint8_t *state, uint32_t length) {
   u->n++;
 }
 
-/* The state with its bytes; of one that was not met (a test has made it), those of the state
- * before. */
+/* Returns a copy of the state with its unmatched bytes, valid until the next lookup. A state
+ * that was never recorded, such as one made by a check, gets the bytes of the previous call. */
 static const uint8_t *whole(struct unmatched *u, const uint8_t *state, uint32_t length) {
   const uint8_t *entry = known(u, state, length);
   if (entry != NULL)
@@ -162,7 +166,7 @@ static const uint8_t *whole(struct unmatched *u, const uint8_t *state, uint32_t 
   return u->full;
 }
 
-/* ---- the ts ---- */
+/* ---- the next-state interface ---- */
 
 static uint32_t unmatched_initial(const struct ts *ts, uint32_t which, uint8_t *row) {
   struct unmatched *u = unmatched_of(ts);
@@ -178,7 +182,7 @@ static void meet_rows(struct unmatched *u, const struct ts_batch *batch, uint32_
       meet(u, batch->rows + i * batch->stride, batch->edge[i].length);
 }
 
-/* All successors of a state are met. */
+/* Records all successors of a state, if this is its first expansion. */
 static void expand(struct unmatched *u, const uint8_t *state, uint32_t length) {
   const struct ts *inner = u->forward.inner;
   uint8_t *entry = known(u, state, length);

@@ -1,8 +1,8 @@
-/* unmatched.h - a decorator for models in which some bytes of a state do not tell it from
- * others.
+/* unmatched.h - a decorator for state bytes that are not compared, as with Promela's c_track
+ * "UnMatched".
  *
- * Such bytes belong to a state, and its successors depend on them, but two states that differ
- * in them alone are the same one: it has the bytes with which it was entered first.
+ * Such bytes are part of a state, and its successors depend on them. But two states that differ
+ * only in these bytes count as one, which keeps the bytes with which it was first entered.
  */
 #ifndef CAIRN_TS_UNMATCHED_H
 #define CAIRN_TS_UNMATCHED_H
@@ -11,18 +11,17 @@
 
 #include "base/budget.h"
 
-/* The bytes of these ranges of slots, which are a byte each and always there, are zero in the
- * states of the new ts. NULL if the budget is exhausted. */
+/* Returns a ts in whose states the given ranges of slots are zero. Each of these slots must be
+ * one byte, and exist in every state. NULL if the budget is exhausted. */
 struct ts *unmatched_open(const struct ts *inner, const struct ts_range *, uint32_t n,
                           struct budget *);
 void unmatched_close(struct ts *);
 
-/* No state was met yet. `depth_first`: a state is entered from where it was met last before it
- * is expanded, and has the bytes of that. */
+/* Forgets all states, before a search. With `depth_first`, a state gets the bytes with which it
+ * was last generated before its expansion, since the search enters it along that edge. */
 void unmatched_begin(struct ts *, bool depth_first);
 
-/* Whether memory ran out. The search was asked to stop then, and what it found means nothing.
- */
+/* True if memory ran out. The search was then asked to stop, and its result is invalid. */
 bool unmatched_is_spent(const struct ts *);
 
 #endif

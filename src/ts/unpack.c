@@ -1,8 +1,8 @@
-/* unpack.c - from the bits of a packed row to the row. See pack.c. */
+/* unpack.c - restores a row from a packed state. See pack.c. */
 #include "ts/pack.h"
 #include "ts/pack_form.h"
 
-/* The 64 bits from bit `from` on; those after the end of what is needed are
+/* Reads `bits` bits, at most 64, starting at bit `from`. The higher bits of the result are
  * arbitrary. */
 static inline uint64_t bits_from(const uint8_t *packed, uint32_t from, uint32_t bits) {
   const uint8_t *at = packed + from / 8;
@@ -13,6 +13,7 @@ static inline uint64_t bits_from(const uint8_t *packed, uint32_t from, uint32_t 
   return value;
 }
 
+/* The portable pdep: moves the low bits of a word to the positions in `mask`. */
 static uint64_t spread(uint64_t word, uint64_t mask, const struct pack_moves *moves) {
   uint32_t bits = (uint32_t)__builtin_popcountll(mask);
   word &= bits == 0 ? 0 : UINT64_MAX >> (64 - bits);
@@ -40,6 +41,7 @@ PACK_BMI2 static inline uint64_t deposited(const struct pack_word *w,
 #define deposited spread_out
 #endif
 
+/* Unpacks the dense form, which `packed` points to after its header. */
 PACK_INLINE void scatter(const struct pack *p, const uint8_t *packed, uint32_t words,
                          uint8_t *restrict row, bits_of *word) {
   const struct pack_word *w = p->word;

@@ -1,4 +1,4 @@
-/* words.c - the same. */
+/* words.c - computes the range of words that each component covers. See words.h. */
 #include "ts/words.h"
 
 bool words_of_parts(const struct ts_shape *shape, uint32_t words, struct words_range *part) {

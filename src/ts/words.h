@@ -1,19 +1,19 @@
-/* words.h - the words of a row that each bit of an edge's mask of changed components is about.
- */
+/* words.h - maps each bit of ts_edge.changed to the 8-byte words of a row that it covers. */
 #ifndef CAIRN_TS_WORDS_H
 #define CAIRN_TS_WORDS_H
 
 #include "ts/ts.h"
 
-enum { WORDS_PARTS = 64 }; /* bits of an edge's mask */
+enum { WORDS_PARTS = 64 }; /* bits of ts_edge.changed */
 
-struct words_range { /* of words; empty: from is not below to */
+struct words_range { /* words [from, to); empty if from >= to */
   uint32_t from, to;
 };
 
-/* Part i is component i, and the last part all others. `words`: of the longest row. Returns
- * whether components ascend, so that the words of all changed parts can be visited once each,
- * in order, by leaving out those that were visited. */
+/* Fills part[WORDS_PARTS]. Part i covers component i, and the last part covers all remaining
+ * ones. `words` is the size of the longest row. Returns true if the components are in ascending
+ * order. A caller can then visit each word of the changed parts once, in order, by skipping the
+ * words that it has already passed. */
 bool words_of_parts(const struct ts_shape *, uint32_t words, struct words_range *part);
 
 #endif
