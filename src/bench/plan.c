@@ -282,7 +282,7 @@ static void make_environment(struct planner *p, struct plan_row *row) {
     *ARENA_PUSH(p->arena, &pairs) = arena_text(p->arena, name, strlen(name));
     *ARENA_PUSH(p->arena, &pairs) = arena_text(p->arena, value, strlen(value));
   }
-  for (uint32_t i = p->n_choices; i < row->labels.n; i++) {
+  for (uint32_t i = 0; i < row->labels.n; i++) {
     const struct plan_label *l = &row->labels.at[i];
     bool each = false;
     for (uint32_t j = 0; j < p->n_choices; j++)

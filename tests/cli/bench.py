@@ -33,6 +33,15 @@ def check_defines_with_quotes_reach_the_model(t):
     assert t.run("bench", "m.pml", *words, "--table", "tsv").returncode == 0, listed
 
 
+def check_tools_get_labels_beside_each_variables(t):
+    t.file("m.dve", ROUND)
+    t.file("s.tsv", "each\ta\t1\neach\tb\t2\nmodel\tround\tm.dve\n"
+           'tool\tt${a}${b}\t-\ttest -f "$model" && test "$run$a$b" = t1212\n')
+    rows_of(t)
+    lines = [json.loads(line) for line in (t.folder / "s.jsonl").read_text().splitlines()]
+    assert lines and all(line["good"] for line in lines), lines
+
+
 def check_bench_measures_and_resumes(t):
     t.file("m.dve", ROUND)
     t.file("s.tsv", SUITE)

@@ -4,6 +4,8 @@
 
 #include "lang/ltl/components.h"
 
+#include "base/bits.h"
+
 /* A state is useful if it is in an accepting component or leads to a useful one. */
 static struct buchi *drop_useless(const struct buchi *b) {
   const struct components *c = components_of(b);
@@ -121,7 +123,7 @@ struct buchi *clean_marks(const struct buchi *b) {
       continue;
     const uint32_t n = (uint32_t)__builtin_popcountll(kept[component]);
     edges.at[i].marks = gather(edges.at[i].marks, kept[component]) |
-                        (buchi_all_marks(&like) & ~((UINT64_C(1) << n) - 1));
+                        (buchi_all_marks(&like) & ~bits_lowest(n));
   }
   return buchi_make(&like, b->n_states, b->initial, &edges);
 }

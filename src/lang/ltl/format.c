@@ -54,7 +54,7 @@ static void print_label(FILE *out, const struct format_automaton *a, struct labe
 
 static void print_marks(FILE *out, const char *open, uint64_t marks, const char *close) {
   const char *between = open;
-  for (uint32_t m = 0; marks >> m != 0 && m < 64; m++)
+  for (uint32_t m = 0; m < 64 && marks >> m != 0; m++)
     if ((marks >> m & 1) != 0) {
       fprintf(out, "%s%u", between, m);
       between = " ";

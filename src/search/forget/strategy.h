@@ -4,7 +4,7 @@
  * Each criterion evicts first:
  *
  *   in-degree           states reached by few events
- *   frequency           states seldom reached since they were closed
+ *   frequency           states seldom reached since they became candidates
  *   out-degree          states with few successors, which are cheap to expand again
  *   near                states near the initial ones
  *   entry               states that were opened early
