@@ -267,6 +267,8 @@ struct ir_range ir_range(const struct ir_expr *);
 struct ir_range ir_range_of_operator(enum ir_expr_kind, struct ir_range a, struct ir_range b);
 /* Whether the exact result of the operator may need more than 32 bits. */
 bool ir_wraps(const struct ir_expr *);
+/* Whether evaluating it may be a model error. False is proved. */
+bool ir_may_fail(const struct ir_expr *);
 struct ir_range ir_type_range(const struct ir_type *); /* NULL: all of 32 bits */
 static inline uint32_t ir_type_bits(const struct ir_type *type) {
   return type == NULL ? 32 : type->bits;

@@ -234,8 +234,11 @@ const char *failing_values(const struct ts_explain *explain, const uint8_t *befo
           x->model->has_instances ? evaluate_seat(x->model, shape, state, m->number) : NULL;
       if (x->model->has_instances && (r.e.seat == NULL || r.e.seat->process != m->process))
         return NULL;
+      const char *why = failure(&r, m->process->provided);
+      if (why != NULL)
+        return why;
       move(&r, m);
-      const char *why = edge_failure(&r, m->edge, &goes_on);
+      why = edge_failure(&r, m->edge, &goes_on);
       if (why != NULL || !goes_on)
         return why;
     }

@@ -277,3 +277,40 @@ struct ir_range ir_range(const struct ir_expr *e) {
 bool ir_wraps(const struct ir_expr *e) {
   return !fits(wide_at(e, 0));
 }
+
+static bool is_within(const struct ir_expr *e, int64_t n) {
+  const struct ir_range r = ir_range(e);
+  return r.low >= 0 && r.high < n;
+}
+
+static bool fails_itself(const struct ir_expr *e, const void *unused) {
+  (void)unused;
+  switch (e->kind) {
+  case IR_ELEMENT:
+    return !is_within(e->a, e->variable->length);
+  case IR_CHECKED:
+    return !is_within(e->a, e->value);
+  case IR_SHL:
+  case IR_SHR:
+    return !is_within(e->b, 32);
+  case IR_DIV:
+  case IR_MOD:
+    return ir_range(e->b).low <= 0 && ir_range(e->b).high >= 0;
+  case IR_LENGTH:
+  case IR_ROOM:
+    return e->a->kind != IR_CONST || e->a->value == 0;
+  case IR_FOREIGN:
+  case IR_NUMBER:
+  case IR_ENABLED:
+  case IR_POLL:
+  case IR_C_EXPR:
+  case IR_EXCLUSIVE:
+    return true;
+  default:
+    return false;
+  }
+}
+
+bool ir_may_fail(const struct ir_expr *e) {
+  return ir_any_part(e, fails_itself, NULL);
+}

@@ -50,6 +50,7 @@ static const struct ts_control *control_with_claims(const struct ir_model *m,
   struct ir_model asked = *m;
   struct ts_shape facts = *shape;
   asked.arena = arena;
+  asked.wants_control = false; /* merging is the same with and without that reduction */
   asked.n_properties = m->n_properties + m->atoms.n;
   asked.property = ARENA_ARRAY(m->arena, asked.n_properties + (size_t)1, struct ir_property);
   for (uint32_t i = 0; i < asked.n_properties; i++)

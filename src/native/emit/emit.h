@@ -59,9 +59,11 @@ enum emit_helper {
   EMIT_CHANNEL_AT = 1 << 17, /* where they are, */
   EMIT_CHANNEL_OF = 1 << 18, /* in which component, */
   EMIT_CHANNEL_KIND = 1 << 19,
-  EMIT_PIECES = 1 << 20, /* C text of the model */
-  EMIT_ZEROES = 1 << 21, /* senders of handshakes have dead variables */
-  EMIT_BEFORE = 1 << 22  /* it goes backward */
+  EMIT_PIECES = 1 << 20,         /* C text of the model */
+  EMIT_ZEROES = 1 << 21,         /* senders of handshakes have dead variables */
+  EMIT_BEFORE = 1 << 22,         /* it goes backward */
+  EMIT_CONDITIONS = 1 << 23,     /* a condition may be a model error */
+  EMIT_RECEIVER_FAILED = 1 << 24 /* so may the `provided` clause of a receiver */
 };
 
 /* Where in the generated text something is printed. Handed down by value of its parts: whoever
@@ -184,6 +186,8 @@ void emit_escape(struct emit_context *, unsigned needs, const char *head, const 
 /* A check: if the condition holds, the event is a model error. */
 void emit_check(struct emit *, const struct emit_context *, uint32_t fault, const char *format,
                 ...) __attribute__((format(printf, 4, 5)));
+/* The same for a fault that is computed: `fault` is C text, whose value may be TS_NONE. */
+void emit_check_fault(struct emit *, const struct emit_context *, const char *fault);
 /* Reading or writing `bytes` of a vector: emit_cell(), an offset, emit_cell_end(). */
 void emit_cell(struct text *, const char *base, uint32_t bytes, bool is_signed);
 const char *emit_cell_end(uint32_t bytes, bool is_signed);

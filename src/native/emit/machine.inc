@@ -50,10 +50,11 @@ struct run {
   /* A sequence of steps. */
   uint32_t inside, muted, probe, action, choice, from, kept_limit, kept_sieve, kept_any;
   uint32_t kept_length, kept_timeout, top, loops;
-  uint32_t endless_fault, endless_step; /* an assertion failed on a path that never ends */
+  uint32_t late_fault, late_step; /* reported as the last event of the action */
   struct held *held;
   uint8_t *stack;
   uint32_t asked[8]; /* probe: the processes asked about, one bit each */
+  uint32_t probe_fault; /* probe: the first model error in a condition, or TS_NONE */
   /* What the step just done did. */
   uint64_t changed;
   uint32_t broken, grown, fault;
@@ -187,7 +188,7 @@ static NOINLINE int32_t wanted(struct run *run, uint32_t n, uint32_t action) {
   return 0;
 }
 
-//@ FAILED RUNS
+//@ FAILED RUNS CONDITIONS
 
 /* The event is a model error. */
 static NOINLINE uint32_t failed(struct run *run, uint32_t n, uint32_t action, uint32_t fault) {
@@ -201,6 +202,16 @@ static NOINLINE uint32_t failed(struct run *run, uint32_t n, uint32_t action, ui
   edge->fault = fault;
   edge->changed = 0;
   return n + 1;
+}
+
+//@ CONDITIONS
+
+/* A model error in the condition of a step. The step counts as executable. */
+static NOINLINE uint32_t condition_failed(struct run *run, uint32_t n, uint32_t action,
+                                          uint32_t fault) {
+  if (run->probe && run->probe_fault == TS_NONE)
+    run->probe_fault = fault;
+  return WANTED(n, action) ? failed(run, n, action, fault) : n;
 }
 
 //@ BROKE RUNS
@@ -299,7 +310,7 @@ static NOINLINE int32_t begin(struct run *run, uint32_t action) {
   run->any = 0;
   run->top = 0;
   run->loops = 0;
-  run->endless_fault = TS_NONE;
+  run->late_fault = TS_NONE;
   run->base = TS_NONE;
   if (run->trace && !run->muted)
     tell_step(run, action);
@@ -337,9 +348,9 @@ static uint32_t go_on(struct run *run, uint32_t n) {
   if (h->cycle) {
     if (repeats(run, h, s)) {
       note_endless(run, s, h->self);
-      if (run->endless_fault == TS_NONE) {
-        run->endless_fault = h->fault;
-        run->endless_step = h->step;
+      if (run->late_fault == TS_NONE) {
+        run->late_fault = h->fault;
+        run->late_step = h->step;
       }
       run->top--;
       return n;
@@ -374,16 +385,17 @@ static NOINLINE uint32_t stop(struct run *run, uint32_t n, uint32_t fault) {
 }
 
 /* The sequence is over when nothing is held any more. A path that never ends is an event only
- * if an assertion fails on it: the action's last one, without a successor. */
+ * if an assertion fails on it: the action's last one, without a successor. The same holds for a
+ * receiver whose `provided` clause fails. */
 static NOINLINE uint32_t end(struct run *run, uint32_t n, uint32_t before) {
   const uint32_t any = run->any;
   uint32_t i;
   run->timeout = 0;
   while (run->top && !run->full && !run->muted && !TICK(run))
     n = go_on(run, n);
-  if (run->endless_fault != TS_NONE) {
-    run->step = run->endless_step;
-    n = stop(run, n, run->endless_fault);
+  if (run->late_fault != TS_NONE) {
+    run->step = run->late_step;
+    n = stop(run, n, run->late_fault);
   }
   for (i = before; i < n; i++) {
     run->edges[i].event.action = run->action;

@@ -35,19 +35,6 @@ bool promela_check_value(struct promela_parser *p, const struct promela_expr *e,
   return check_list(p, &e->arguments);
 }
 
-bool promela_check_global(struct promela_parser *p, const struct promela_expr *e) {
-  if (e->kind == PROMELA_VARIABLE && e->variable->owner != NULL) {
-    promela_error(p, promela_place_of(e),
-                  "'provided' cannot depend on '%s' of the process itself", e->variable->name);
-    return false;
-  }
-  const struct promela_expr *const parts[] = {e->a, e->b, e->c};
-  for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
-    if (parts[i] != NULL && !promela_check_global(p, parts[i]))
-      return false;
-  return true;
-}
-
 /* ---- statements ------------------------------------------------------------------ */
 
 /* A number, or one with a sign. */

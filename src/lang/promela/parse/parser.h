@@ -340,8 +340,6 @@ bool promela_check_stmt(struct promela_parser *, const struct promela_stmt *);
 /* An expression that is read: no `_`, and `run` only where it is the whole. False after a
  * report. */
 bool promela_check_value(struct promela_parser *, const struct promela_expr *, bool may_run);
-/* No variable of a process in it. */
-bool promela_check_global(struct promela_parser *, const struct promela_expr *);
 void promela_check_model(struct promela_parser *);
 
 /* ---- differs.c -------------------------------------------------------------------- */

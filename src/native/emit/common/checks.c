@@ -44,6 +44,14 @@ void emit_check(struct emit *e, const struct emit_context *in, uint32_t fault,
   emit_line(e, "}");
 }
 
+void emit_check_fault(struct emit *e, const struct emit_context *in, const char *fault) {
+  e->escaped = true;
+  e->helpers |= in->escape.needs;
+  emit_line(e, "if (%s != TS_NONE) {", fault);
+  emit_line(e, "  %s%s%s", in->escape.head, fault, in->escape.tail);
+  emit_line(e, "}");
+}
+
 /* ---- cells ------------------------------------------------------------------------- */
 
 static bool is_written(const struct emit *e, uint32_t slot) {

@@ -122,15 +122,11 @@ static void run(struct emit *e, const struct emit_context *in, const struct ir_e
   char head[80];
   snprintf(head, sizeof head, "uint32_t x%u = ", label);
   emit_statement(e, head, from, ");");
-  if (p->n_starts) {
-    e->escaped = true;
-    e->helpers |= in->escape.needs;
-    emit_line(e, "if (x%u != TS_NONE) {", label);
-    emit_line(e, "  %sx%u%s", in->escape.head, label, in->escape.tail);
-    emit_line(e, "}");
-  } else {
-    emit_line(e, "(void)x%u;", label);
-  }
+  snprintf(head, sizeof head, "x%u", label);
+  if (p->n_starts)
+    emit_check_fault(e, in, head);
+  else
+    emit_line(e, "(void)%s;", head);
   if (effect->value && e->model->uses_priority)
     emit_line(e, "row[slot_at[%s] + PRIORITY] = (uint8_t)p%u_;", number, label);
   emit_line(e, "changed |= BIT(FIRST_SLOT + %s);", number);

@@ -245,7 +245,10 @@ static void enabled(struct emit *e, const struct emit_context *in, const struct 
   char number[24];
   emit_spill_operand(e, in, x->a, number, sizeof number);
   e->helpers |= EMIT_PROBES;
-  text_printf(&e->expr, "can_move(run, %s, %s)", in->now, number);
+  const uint32_t result = e->temps++;
+  emit_line(e, "const int32_t t%u = can_move(run, %s, %s);", result, in->now, number);
+  emit_check_fault(e, in, "run->fault");
+  text_printf(&e->expr, "t%u", result);
 }
 
 static void place_number(struct emit *e, const struct emit_context *in,

@@ -29,6 +29,8 @@ static const struct {
     {"PIECES", EMIT_PIECES},
     {"ZEROES", EMIT_ZEROES},
     {"BEFORE", EMIT_BEFORE},
+    {"CONDITIONS", EMIT_CONDITIONS},
+    {"RECEIVER_FAILED", EMIT_RECEIVER_FAILED},
 };
 
 /* Whether one of the names on the line is used; a line without any: yes. */

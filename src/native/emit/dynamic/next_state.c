@@ -262,13 +262,15 @@ static void print_is_stuck(struct emit *e) {
 
 /* A process that is asked about while its own conditions are tried counts as blocked: a
  * cycle of questions has an end. enabled() asks for an executable edge and not whether
- * `provided` allows it (probe 1); the rule of priorities asks for both (2). */
+ * `provided` allows it (probe 1); the rule of priorities asks for both (2). A model error in
+ * the conditions is left in run->fault. */
 static void print_can_move(struct emit *e) {
   const struct ir_model *m = e->model;
   emit_line(e, "\nstatic int32_t probe_move(struct run *run, const uint8_t *s, int32_t number, "
                "uint32_t kind) {");
   emit_line(e, "  struct run probe;");
   emit_line(e, "  uint32_t i;");
+  emit_line(e, "  run->fault = TS_NONE;");
   emit_line(e, "  if (number < 0 || (uint32_t)number >= LIVE(s))\n    return 0;");
   emit_line(e, "  probe = *run;");
   emit_line(e, "  for (i = 0; !run->probe && i < 8; i++) probe.asked[i] = 0;");
@@ -277,7 +279,9 @@ static void print_can_move(struct emit *e) {
   emit_line(e, "  probe.inside = probe.muted = 1;");
   emit_line(e, "  probe.probe = kind;");
   emit_line(e, "  probe.limit = probe.sieve = probe.any = 0;");
+  emit_line(e, "  probe.probe_fault = TS_NONE;");
   emit_line(e, "  move(&probe, s, 0, (uint32_t)number);");
+  emit_line(e, "  run->fault = probe.probe_fault;");
   emit_line(e, "  return probe.any != 0;\n}");
   emit_line(e,
             "\nstatic int32_t can_move(struct run *run, const uint8_t *s, int32_t number) {");

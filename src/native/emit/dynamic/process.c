@@ -25,6 +25,7 @@ struct steps { /* of a template, while its functions are printed */
   const struct ir_edge **sorted;
   const bool *cycle;
   struct emit_fold *fold; /* of the function that is printed now, or NULL */
+  bool checks_provided;   /* see struct emit_step */
 };
 
 /* Whether an edge may take part in a handshake. */
@@ -109,17 +110,52 @@ static void close_case(struct emit *e, struct emit_fold *fold, const struct case
     emit_fold_case(e, fold, c->location, c->from, c->label);
 }
 
+/* Returns unless the clause holds or is a model error, whose fault goes to `denied`. False if
+ * it has no checks, and then no such variable. */
+static bool provided(struct emit *e, const struct ir_process *p) {
+  const size_t from = e->expr.length, begin = e->out->length;
+  struct emit_context in = emit_context("s", "row");
+  emit_escape(&in, 0, "denied = ", "; goto evaluated;");
+  e->escaped = false;
+  emit_line(e, "if (run->probe != 1) {");
+  e->depth++;
+  emit_truth(e, &in, p->provided, false);
+  emit_statement(e, "if (!", from, ") return n;");
+  e->depth--;
+  emit_line(e, "}");
+  if (!e->escaped)
+    return false;
+  emit_insert(e, begin, "uint32_t denied = TS_NONE;");
+  emit_line(e, "evaluated:;");
+  return true;
+}
+
+/* The error in the clause is an event of the first edge of the current location. */
+static void report_provided(struct emit *e, const struct ir_process *p) {
+  const uint32_t *first = ir_edges_first(e->arena, p);
+  const size_t from = e->expr.length;
+  text_printf(&e->tables, "static const uint32_t first_edge_%u[] = {", p->index);
+  for (uint32_t i = 0; i <= p->n_locations; i++)
+    text_printf(&e->tables, i % 16 ? "%u," : "\n  %u,", first[i]);
+  text_puts(&e->tables, "\n};\n");
+  e->helpers |= EMIT_CONDITIONS;
+  emit_line(e, "if (denied != TS_NONE) {");
+  text_printf(&e->expr, "first_edge_%u + ", p->index);
+  emit_cell(&e->expr, "s", p->location_bytes, false);
+  text_printf(&e->expr, "at + p%u%s", p->index, emit_cell_end(p->location_bytes, false));
+  emit_statement(e, "  const uint32_t *const edge = ", from, ";");
+  emit_line(e, "  if (edge[0] == edge[1]) return n;");
+  emit_line(e, "  return condition_failed(run, n, act + edge[0], denied);");
+  emit_line(e, "}");
+}
+
 /* No step of this process is executable while its condition does not hold, or, with
  * priorities, while one of a higher priority has a step. */
-static void permission(struct emit *e, const struct ir_process *p) {
+static void permission(struct emit *e, struct steps *f, enum emit_mode mode) {
   emit_begin_event(e);
-  if (p->provided) {
-    size_t from = e->expr.length;
-    struct emit_context in = emit_context("s", "row");
-    emit_escape(&in, 0, "(void)", "; return n;");
-    emit_truth(e, &in, p->provided, false);
-    emit_statement(e, "if (run->probe != 1 && !", from, ") return n;");
-  }
+  f->checks_provided = f->process->provided != NULL && provided(e, f->process);
+  if (f->checks_provided && mode == EMIT_ALONE)
+    report_provided(e, f->process);
   if (e->model->uses_priority)
     emit_line(e, "if (!run->probe && !is_highest(run, s, self)) return n;");
 }
@@ -155,6 +191,7 @@ static void location_case(struct emit *e, struct steps *f, uint32_t i, uint32_t 
                           .asks = asks,
                           .escapes = escapes,
                           .excludes = excludes,
+                          .checks_provided = f->checks_provided,
                           .cycle = f->cycle[sorted[k] - p->edge] || mode == EMIT_TAKING};
     emit_edge_block(e, &s);
   }
@@ -167,7 +204,7 @@ static void steps_function(struct emit *e, struct steps *f, enum emit_mode mode)
   const struct ir_edge **sorted = f->sorted;
   const char *name = mode == EMIT_TAKING ? "take" : "process";
   function_head(e, p, name, "const uint8_t *const s, uint32_t n");
-  permission(e, p);
+  permission(e, f, mode);
   f->fold = emit_fold_open(e, p, name);
   location_switch(e, f->fold, p, "s");
   for (uint32_t i = 0, j; i < p->n_edges; i = j) {

@@ -75,10 +75,9 @@ const char *emit_mask_text(const struct emit *e, const struct ir_edge *edge, cha
 /* In a condition: the step is executable, and a model error. */
 static void escape_condition(struct emit_context *in, const struct emit_step *s) {
   char head[96], tail[48];
-  snprintf(head, sizeof head, "if (WANTED(n, act + %uu)) { n = failed(run, n, act + %uu, ",
-           s->number, s->number);
-  snprintf(tail, sizeof tail, "); } goto afterL%u;", s->label);
-  emit_escape(in, EMIT_FAILED, head, tail);
+  snprintf(head, sizeof head, "n = condition_failed(run, n, act + %uu, ", s->number);
+  snprintf(tail, sizeof tail, "); goto afterL%u;", s->label);
+  emit_escape(in, EMIT_CONDITIONS, head, tail);
 }
 
 static void escape_row(struct emit_context *in, const struct emit_step *s) {
@@ -434,6 +433,10 @@ static void taking_step(struct emit *e, const struct emit_context *in,
   }
   emit_statement(e, "if (", from, ") {");
   e->depth++;
+  if (s->checks_provided)
+    emit_line(e, "if (denied != TS_NONE) return receiver_failed(run, n, act + %uu, denied);",
+              s->number);
+  e->helpers |= s->checks_provided ? EMIT_RECEIVER_FAILED : 0;
   bool matches = emit_matches(e, in, o);
   if (matches) {
     emit_statement(e, "if (", from, ") {");

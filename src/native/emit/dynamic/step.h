@@ -13,7 +13,8 @@ struct emit_step { /* one edge while it is printed */
   enum emit_mode mode;
   bool asks, escapes; /* the location has an ELSE; escapes */
   bool cycle;
-  bool excludes; /* no other edge of the location may be executable as well */
+  bool excludes;        /* no other edge of the location may be executable as well */
+  bool checks_provided; /* `denied` is the model error of the `provided` clause, or TS_NONE */
   uint32_t label;
   const struct emit_place *place; /* the channel at hand, or NULL; */
   const char *found;              /* and what names where the message is */
