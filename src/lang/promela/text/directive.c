@@ -107,6 +107,35 @@ static bool check_body(struct promela_preprocessor *pp, const struct promela_mac
   return true;
 }
 
+static bool same_tokens(const struct promela_tokens *a, const struct promela_tokens *b) {
+  bool same = a->n == b->n;
+  for (uint32_t i = 0; i < a->n && same; i++)
+    same = a->at[i].length == b->at[i].length &&
+           memcmp(a->at[i].text, b->at[i].text, a->at[i].length) == 0;
+  return same;
+}
+
+/* Warns, once, if the macro gives another meaning to a name of -D, also after an #undef. Of
+ * several -D with one name the last counts. */
+static void warn_of_override(struct promela_preprocessor *pp,
+                             const struct promela_macro *macro) {
+  for (uint32_t i = pp->outside == NULL ? 0 : pp->given.n; i-- > 0;) {
+    const struct promela_macro *given = pp->outside[i];
+    if (given == NULL || strcmp(given->name, macro->name) != 0)
+      continue;
+    if (given->is_overridden || (given->is_function == macro->is_function &&
+                                 same_tokens(&given->parameters, &macro->parameters) &&
+                                 same_tokens(&given->body, &macro->body)))
+      return;
+    pp->outside[i]->is_overridden = true;
+    diag_warning(pp->diag, macro->definition, "'%s' is redefined: this overrides -D %.100s",
+                 macro->name, pp->given.at[i]);
+    diag_hint(pp->diag, "for a default, put the definition between #ifndef %s and #endif",
+              macro->name);
+    return;
+  }
+}
+
 void promela_pp_read_define(struct promela_preprocessor *pp, const struct promela_token *at,
                             uint32_t n, struct span where) {
   if (n == 0 || at[0].kind != PROMELA_T_NAME || promela_spells(&at[0], "defined")) {
@@ -123,6 +152,7 @@ void promela_pp_read_define(struct promela_preprocessor *pp, const struct promel
   for (; i < n; i++)
     *ARENA_PUSH(pp->arena, &macro->body) = at[i];
   if (check_body(pp, macro)) {
+    warn_of_override(pp, macro);
     promela_pp_undefine(pp, &at[0]);
     promela_pp_define(pp, macro);
   }

@@ -90,6 +90,7 @@ static bool preprocess(struct promela_preprocessor *pp, const struct source *sou
   struct promela_macro **given = ARENA_ARRAY(pp->arena, defines.n + 1, struct promela_macro *);
   for (uint32_t i = 0; i < defines.n; i++)
     given[i] = define_from_outside(pp, defines.at[i]);
+  pp->outside = given;
   promela_pp_enter(pp, source);
   while (!pp->failed) {
     struct promela_token token = promela_pp_next(pp);

@@ -15,6 +15,7 @@ struct promela_macro {
   struct span definition;                 /* the name in its #define */
   bool is_function, is_variadic, is_busy; /* busy: being expanded */
   bool is_used;                           /* the text has named it */
+  bool is_overridden;                     /* of -D: the text has defined it differently */
   struct promela_tokens parameters, body;
   struct promela_macro *next; /* in its bucket */
 };
@@ -57,6 +58,7 @@ struct promela_preprocessor {
   uint32_t counter; /* next value of __COUNTER__ */
   struct promela_macro **bucket;
   uint32_t n_buckets, n_defined;
+  struct promela_macro **outside; /* by -D, given.n of them; NULL until all are defined */
   struct promela_token *pool[PROMELA_SIZES]; /* by size, lists that are free: pool.c */
   struct {
     struct promela_context *at;
