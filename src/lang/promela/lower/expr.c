@@ -96,11 +96,6 @@ static struct ir_expr *known_value(struct promela_lower *l, struct ir_expr *e) {
   return known ? lower_constant(l, v->initial[e->a->value], e->span) : e;
 }
 
-struct ir_expr *lower_target(struct promela_lower *l, const struct promela_expr *e) {
-  struct path path = find_path(l, e);
-  return path_expr(l, &path, e->span);
-}
-
 static void flatten(struct promela_lower *l, struct path *path, struct span span,
                     struct lower_exprs *list) {
   if (path->home->variable != NULL) {
@@ -121,6 +116,20 @@ static void flatten(struct promela_lower *l, struct path *path, struct span span
     }
   }
   path->home = home;
+}
+
+/* The parser admits a whole structure anywhere in a message or an argument, operands included.
+ * After the error, its first field stands in for it. */
+struct ir_expr *lower_target(struct promela_lower *l, const struct promela_expr *e) {
+  struct path path = find_path(l, e);
+  if (path.home->variable != NULL)
+    return path_expr(l, &path, e->span);
+  struct lower_exprs fields = {NULL, 0, 0};
+  diag_error(l->diag, e->span, "a whole struct cannot be used here");
+  diag_hint(l->diag, "name one of its fields");
+  l->has_failed = true;
+  flatten(l, &path, e->span, &fields);
+  return fields.at[0];
 }
 
 void lower_elements(struct promela_lower *l, const struct lower_home *home, struct span span,
@@ -206,34 +215,37 @@ struct ir_operation *lower_operation(struct promela_lower *l, struct span span,
   return o;
 }
 
-/* What must match, and what takes the value. */
+static struct ir_expr *matching(struct promela_lower *l, struct ir_expr *value,
+                                struct span span) {
+  if (value->kind == IR_CONST)
+    return value;
+  struct ir_expr *match = lower_new(l, IR_MATCH, span);
+  match->a = value;
+  return match;
+}
+
+/* What must match, and what takes the value; a structure does so field by field. */
 static void lower_pattern(struct promela_lower *l, const struct promela_expr *e,
                           struct lower_exprs *values) {
-  struct promela_expr *one[1];
-  struct promela_exprs single = {one, 1, 1};
-  struct ir_expr *match;
-  switch (e->kind) {
-  case PROMELA_CONST:
-    *ARENA_PUSH(l->arena, values) = lower_constant(l, e->value, e->span);
+  const bool is_eval = e->kind == PROMELA_EVAL;
+  if (is_struct(is_eval ? e->a : e)) {
+    const uint32_t first = values->n;
+    struct path path = find_path(l, is_eval ? e->a : e);
+    flatten(l, &path, e->span, values);
+    for (uint32_t i = first; i < values->n && is_eval; i++)
+      values->at[i] = matching(l, known_value(l, values->at[i]), e->span);
     return;
-  case PROMELA_SCRATCH:
-    *ARENA_PUSH(l->arena, values) = lower_new(l, IR_DROP, e->span);
-    return;
-  case PROMELA_VARIABLE:
-  case PROMELA_FIELD:
-    if (e->type.base != PROMELA_STRUCT) {
-      *ARENA_PUSH(l->arena, values) = lower_target(l, e);
-      return;
-    }
-    *one = ARENA_NEW(l->arena, struct promela_expr);
-    **one = *e;
-    lower_arguments(l, &single, values);
-    return;
-  default:
-    match = lower_new(l, IR_MATCH, e->span);
-    match->a = lower_expr(l, e);
-    *ARENA_PUSH(l->arena, values) = match->a->kind == IR_CONST ? match->a : match;
   }
+  struct ir_expr *value;
+  if (e->kind == PROMELA_SCRATCH)
+    value = lower_new(l, IR_DROP, e->span);
+  else if (e->kind == PROMELA_VARIABLE || e->kind == PROMELA_FIELD)
+    value = lower_target(l, e);
+  else if (e->kind == PROMELA_CONST)
+    value = lower_constant(l, e->value, e->span);
+  else
+    value = matching(l, lower_expr(l, e), e->span);
+  *ARENA_PUSH(l->arena, values) = value;
 }
 
 struct ir_operation *lower_receive(struct promela_lower *l, struct span span,
@@ -326,8 +338,26 @@ static struct ir_expr *remote_label(struct promela_lower *l, const struct promel
   return any == NULL ? lower_constant(l, 0, e->span) : any;
 }
 
+static struct ir_expr *refuse(struct promela_lower *l, const struct promela_expr *e) {
+  if (!l->has_failed)
+    diag_error(l->diag, e->span, "this cannot be part of an expression here");
+  l->has_failed = true;
+  return lower_constant(l, 0, e->span);
+}
+
+/* False in an initial value that names a variable of a later declaration. */
+static bool has_home(const struct promela_lower *l, const struct promela_expr *e) {
+  while (e->kind == PROMELA_FIELD)
+    e = e->b;
+  const struct promela_variable *v = e->variable;
+  const struct lower_home *home = v->owner == NULL ? l->global : l->frame[v->owner->index].home;
+  return home != NULL && home[v->index].declared != NULL;
+}
+
 static struct ir_expr *remote_variable(struct promela_lower *l, const struct promela_expr *e) {
   const bool is_number = e->b->kind == PROMELA_PID_VALUE;
+  if (!is_number && !has_home(l, e->b))
+    return refuse(l, e);
   struct ir_expr *result = lower_new(l, is_number ? IR_NUMBER : IR_FOREIGN, e->span);
   result->process = l->frame[e->proctype->index].process;
   result->a = e->a == NULL ? NULL : lower_expr(l, e->a);
@@ -348,13 +378,6 @@ static struct ir_expr *process_count(struct promela_lower *l, const struct prome
   sum->b = lower_new(l, IR_VARIABLE, (struct span){0});
   sum->b->variable = count;
   return sum;
-}
-
-static struct ir_expr *refuse(struct promela_lower *l, const struct promela_expr *e) {
-  if (!l->has_failed)
-    diag_error(l->diag, e->span, "this cannot be part of an expression here");
-  l->has_failed = true;
-  return lower_constant(l, 0, e->span);
 }
 
 /* That of the command line may be the first C of the model. */
