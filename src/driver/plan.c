@@ -109,6 +109,15 @@ static const char *too_many(const struct plan *p, const struct claim *claim) {
                       most, n);
 }
 
+/* A table of bits that fills up breadth-first hides all but the first levels, so the plan
+ * searches it depth-first, which takes one thread. A depth limit needs the levels. */
+static bool descends(const struct plan *p) {
+  const struct option_value *v = p->o->value;
+  return p->is_automatic && p->search.store.kind->sized && !p->keeps_levels &&
+         p->ranks == NULL && !v[OPTION_ORDER].given && !v[OPTION_NO_PARENTS].given &&
+         !v[OPTION_MAX_DEPTH].given;
+}
+
 /* Where the user does not say, the order is one that the engine can use. The runs of
  * a swarm differ most if they are depth-first. */
 static void choose_order(struct plan *p, const struct engine *engine) {
@@ -117,7 +126,8 @@ static void choose_order(struct plan *p, const struct engine *engine) {
   const bool varies = p->threads.is_swarm && engine == NULL &&
                       !p->o->value[OPTION_NO_PARENTS].given &&
                       !p->o->value[OPTION_MAX_DEPTH].given;
-  p->search.order.kind = varies ? frontier_by_name("dfs") : methods_order(engine);
+  const bool is_deep = varies || (engine == NULL && descends(p));
+  p->search.order.kind = is_deep ? frontier_by_name("dfs") : methods_order(engine);
   p->order = p->search.order.kind->name;
 }
 
@@ -139,7 +149,7 @@ bool plan_needs_fairness(const struct plan *p, const struct plan_task *task) {
 }
 
 uint32_t plan_demands(const struct plan *p, const struct plan_task *task) {
-  const bool is_spared = p->is_automatic && plan_needs_fairness(p, task);
+  const bool is_spared = descends(p) || (p->is_automatic && plan_needs_fairness(p, task));
   if (is_spared || p->o->value[OPTION_RUNS].number > 1)
     return 0;
   return p->ranks != NULL ? p->ranks->n : methods_threads(p->o);
@@ -229,6 +239,13 @@ static void note_idle_fairness(const struct plan *p) {
     fputs("note: --fairness has no effect: no liveness property is checked\n", p->o->messages);
 }
 
+static void note_idle_threads(const struct plan *p) {
+  if (descends(p) && !p->threads.is_swarm && methods_threads(p->o) > 0 &&
+      !p->o->value[OPTION_QUIET].given)
+    fputs("note: a bit store is searched depth-first, on one thread; --order bfs uses all\n",
+          p->o->messages);
+}
+
 /* True if the model has an assertion or a step that may fail. */
 static bool may_be_unsafe(const struct loaded *l) {
   const struct ts_shape *shape = l->ts->shape;
@@ -285,6 +302,7 @@ static const char *choose_tasks(struct plan *p) {
   if (why == NULL) {
     warn_counted(p);
     note_idle_fairness(p);
+    note_idle_threads(p);
   }
   if (why == NULL && !states && implies_safety(p))
     task[p->n_tasks++] = (struct plan_task){.claim = TS_NONE, .is_implied = true};

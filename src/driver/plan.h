@@ -29,6 +29,8 @@ struct plan {
   uint32_t n_invariants;
   struct net_queries queries; /* n is 0: none were given */
   bool is_automatic;          /* tasks go through the stages of stages.h */
+  bool
+      keeps_levels; /* resumes a search of a release whose plan used bit stores breadth-first */
   struct plan_threads threads;
   struct ranks *ranks; /* of --mpi, or NULL */
   /* From methods_read(), then adjusted to the current task. */

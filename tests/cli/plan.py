@@ -218,5 +218,25 @@ def check_a_probe_finds_what_reduction_buries(t):
     assert answer["plan"]["stage"] == "probe" and answer["error"]["length"] == 62
 
 
+def check_bit_stores_search_depth_first(t):
+    t.file("m.pml", "byte n; active [24] proctype P() { n++; assert(n < 24) }")
+    for store in ("bitstate,2K", "bitline,2K"):
+        plan = ["m.pml", "--plan", "auto", "--store", store]
+        for words in ([], ["--threads", "2"], ["--threads", "auto"], ["--plan-after", "10"]):
+            assert t.check(*plan, *words, status=1)["plan"]["order"] == "dfs", words
+        assert "on one thread" in t.run("check", *plan, "--threads", "2", status=1).stderr
+        for words in (["--order", "bfs"], ["--order", "bfs", "--threads", "2"], ["--max-depth", "9"]):
+            assert t.check(*plan, *words, status=3)["plan"]["order"] == "bfs", words
+
+
+def check_a_bit_store_resumes_depth_first(t):
+    t.file("m.pml", TIGHT)
+    plan = ["m.pml", "--plan", "auto", "--store", "bitstate,1M", "--plan-after", "10", "--threads", "2"]
+    whole = t.check(*plan, status=3)
+    t.check(*plan, "--checkpoint", "c,0.000001", "--max-visits", "500", status=3)
+    resumed = t.check("m.pml", "--resume", "c", status=3)
+    assert counts(resumed) == counts(whole) and resumed["plan"]["order"] == "dfs"
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

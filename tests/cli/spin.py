@@ -151,6 +151,13 @@ def check_several_cores(t):
     assert "errors: 3" in verify(t, FAILS, "-DNCORE=2", "-e") and "m.pml3.trail" in t.files()
 
 
+def check_bit_table_is_searched_depth_first(t):
+    deep = "byte n; active [24] proctype P() { n++; assert(n < 24) }"
+    for words in ([], ["-DNCORE=2"], ["-i"], ["-DNOREDUCE"], ["-c2"]):
+        assert "errors: 0" not in verify(t, deep, "-bitstate", "-w14", *words), words
+    assert "errors: 0" in verify(t, deep, "-bitstate", "-w14", "-DBFS")
+
+
 def check_full_bit_table_is_told(t):
     assert "hash factor: 4 (best if > 100.)" in verify(t, FLIPS, "-bitstate", "-k1", "-w3")
 

@@ -108,6 +108,10 @@ static bool read_model(struct verification *v) {
   return fine;
 }
 
+static bool has_bit_store(const struct spin *s) {
+  return spin_has(s, SPIN_STORE) && strcmp(s->set[SPIN_STORE], "bitstate") == 0;
+}
+
 /* Why pan would refuse these flags, or NULL. */
 static const char *contradiction(const struct spin *s, const struct spin_search *search) {
   const bool cycles = search->acceptance || search->progress;
@@ -117,8 +121,7 @@ static const char *contradiction(const struct spin *s, const struct spin_search 
     return "-a and -l are not available with -DSAFETY or -DBFS: leave out one of them";
   if (spin_has(s, SPIN_FAIR) && !cycles)
     return "-f requires the use of -a or -l";
-  if (spin_has(s, SPIN_HASHES) &&
-      (!spin_has(s, SPIN_STORE) || strcmp(s->set[SPIN_STORE], "bitstate") != 0))
+  if (spin_has(s, SPIN_HASHES) && !has_bit_store(s))
     return "-k is not available: compile pan.c with -DBITSTATE";
   return NULL;
 }
@@ -198,7 +201,8 @@ static void add_limits(struct spin *s, struct spin_words *words) {
 }
 
 /* Numbered trails come from one depth-first search, so that they are the runs that pan finds.
- */
+ * Breadth-first search would fill a bit table before it gets deep, so -i does not ask for it
+ * there. */
 static void add_order(struct verification *v, struct spin_words *words) {
   struct spin *s = v->s;
   const bool numbers = spin_has(s, SPIN_ALL_TRAILS) || v->writes_trails;
@@ -207,7 +211,7 @@ static void add_order(struct verification *v, struct spin_words *words) {
     spin_add(s, words, "--plan=auto");
   if (!numbers && spin_has(s, SPIN_NO_REDUCE))
     spin_add(s, words, "--reduce=none");
-  if ((spin_has(s, SPIN_BFS) || spin_has(s, SPIN_SHORTEST)) && !cycles)
+  if ((spin_has(s, SPIN_BFS) || (spin_has(s, SPIN_SHORTEST) && !has_bit_store(s))) && !cycles)
     spin_add(s, words, "--order=bfs");
   else if (numbers)
     spin_add(s, words, "--order=dfs");
@@ -215,7 +219,7 @@ static void add_order(struct verification *v, struct spin_words *words) {
 
 /* pan has 3 hash functions unless -k says otherwise. */
 static void add_store(struct spin *s, struct spin_words *words) {
-  if (strcmp(s->set[SPIN_STORE], "bitstate") != 0)
+  if (!has_bit_store(s))
     spin_add(s, words, "--store=%s", s->set[SPIN_STORE]);
   else
     spin_add(s, words, "--store=bitstate:%llu,%llu",
