@@ -62,7 +62,7 @@ struct ir_location {
 enum ir_effect_kind {
   IR_ASSIGN,
   IR_ASSERT, /* value must not be 0: a fault, and the event goes on */
-  IR_PRINT,  /* text, arguments */
+  IR_PRINT,  /* text, arguments; without a text its one argument is only evaluated */
   IR_RUN,    /* a new instance of `process` with `arguments`, of priority `value` (NULL: 1);
               * its number to `target` if
               * there is one. With IR_MAX_LIVE processes: model error */
@@ -340,10 +340,11 @@ struct ir_model {
   /* filled by ir_layout() if has_instances: */
   uint32_t n_slots;
   struct ir_slot *slot;
-  uint32_t most_slots; /* that may be needed, as far as is known: where it is more than
-                        * n_slots, a run that finds no place asks for another layout */
-  bool has_tags;       /* frames begin with a byte for the tag */
-  bool live_varies;    /* processes come or go: their number is part of the state, one byte */
+  uint32_t most_slots;     /* that may be needed, as far as is known: where it is more than
+                            * n_slots, a run that finds no place asks for another layout */
+  const char *slots_limit; /* the limit of Cairn that cut most_slots short, or NULL */
+  bool has_tags;           /* frames begin with a byte for the tag */
+  bool live_varies; /* processes come or go: their number is part of the state, one byte */
   uint32_t live_offset, live_slot, last_offset, last_slot;
   uint32_t n_symbols; /* symbol[v]: the name of symbolic value v, or NULL; for prints */
   const char *const *symbol;
@@ -398,7 +399,6 @@ bool ir_is_read(const struct ir_expr *, const struct ir_variable *);
  * component so that natural alignment wastes little. NULL, with a message in
  * *why, if the vector would be longer than TS_MAX_BYTES. */
 struct ts_notes;
-struct ts_shape;
 struct ts_shape *ir_layout(struct ir_model *, const char **why);
 
 /* After it: where a use of a channel may meet a claim of another process, EXCLUSIVE asks. */

@@ -12,7 +12,10 @@
 #include "base/clock.h"
 #include "ir/backward/predecessors.h"
 #include "ir/opt/opt.h"
+#include "ts/memory.h"
 #include "ts/unmatched.h"
+
+#include <string.h>
 
 struct native {
   const char *unable; /* to go backward: why */
@@ -146,8 +149,8 @@ static const struct ir_actions *reduce(struct ir_model *model, const struct ts_s
   return ir_actions(model, why);
 }
 
-struct native *native_open(struct ir_model *model, const struct native_options *options,
-                           struct budget *budget, struct native_failure *failure) {
+static struct native *open_model(struct ir_model *model, const struct native_options *options,
+                                 struct budget *budget, struct native_failure *failure) {
   *failure = (struct native_failure){0};
   model->places = options->places;
   ir_unreduce(model);
@@ -187,6 +190,47 @@ struct native *native_open(struct ir_model *model, const struct native_options *
   if (native != NULL)
     native->unable = unable;
   return native;
+}
+
+/* The model error in the initial values of the initial processes, or TS_NONE. */
+static uint32_t initial_fault(const struct ir_model *model, const struct ts *ts) {
+  uint64_t row[TS_MAX_BYTES / 8];
+  bool may_fail = false;
+  for (uint32_t i = 0; i < model->n_active && model->has_instances; i++)
+    for (uint32_t k = 0; k < model->active[i]->n_starts; k++)
+      may_fail |= ir_may_fail(model->active[i]->start[k].value);
+  if (!may_fail)
+    return TS_NONE;
+  memset(row, 0, ts_stride(ts->shape));
+  const uint32_t fault = ts_code(ts)->initial(ts, NATIVE_INITIAL_FAULT, (uint8_t *)row);
+  ts_memory_request(ts, TS_MEMORY_RESET);
+  return fault;
+}
+
+/* An error of a state needs a property whose evaluation can report it. */
+static void ensure_property(struct ir_model *model) {
+  if (model->n_properties > 0)
+    return;
+  struct ir_expr *holds = ARENA_NEW(model->arena, struct ir_expr);
+  *holds = (struct ir_expr){.kind = IR_CONST, .value = 1};
+  model->property = ARENA_NEW(model->arena, struct ir_property);
+  *model->property = (struct ir_property){
+      .text = "initial values are defined", .is_assertion = true, .condition = holds};
+  model->n_properties = 1;
+}
+
+/* A model whose initial values fail is compiled again, to one state with that model error. */
+struct native *native_open(struct ir_model *model, const struct native_options *options,
+                           struct budget *budget, struct native_failure *failure) {
+  struct native *native = open_model(model, options, budget, failure);
+  const uint32_t fault = native == NULL ? TS_NONE : initial_fault(model, &native->ts);
+  if (fault == TS_NONE)
+    return native;
+  struct native_options failing = *options;
+  failing.failed_start = fault + 1;
+  native_close(native);
+  ensure_property(model);
+  return open_model(model, &failing, budget, failure);
 }
 
 void native_retire(struct native *native) {

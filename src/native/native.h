@@ -17,6 +17,10 @@
 
 enum native_compiler { NATIVE_AUTO, NATIVE_TCC, NATIVE_CC };
 
+/* Given to initial() of a model with instances as the number of a state, this asks for the
+ * model error in its initial values, or TS_NONE, instead of the length. */
+#define NATIVE_INITIAL_FAULT TS_NONE
+
 struct native_options {
   enum native_compiler compiler;
   double patience;        /* seconds before cc starts under auto; 2 by default */
@@ -25,6 +29,7 @@ struct native_options {
   uint32_t places;        /* for processes; 0: as the model seems to need */
   struct undo *undo;      /* how it goes backward, to be compiled too; NULL: not. Set by
                            * native_open() */
+  uint32_t failed_start;  /* 1 + the fault in the initial values, or 0. Set by native_open() */
   bool fold_all; /* for tests: locations share code (native/emit/common/shared_cases.c) however
                     few there are */
 };

@@ -111,7 +111,7 @@ static bool is_incomplete(const struct outcome *outcome, bool leaves_out) {
     puts("pan: out of memory: reached -DMEMLIM bound or the memory of the machine");
   else if (r->limit == SEARCH_INTERRUPTED)
     puts("Interrupted");
-  else if (is_cut)
+  else if (is_cut && outcome->reason == NULL)
     printf("pan: %s\n", search_limit_text(r->limit));
   else if (outcome->reason != NULL || is_unchecked)
     printf("pan: %s\n", outcome->reason != NULL ? outcome->reason

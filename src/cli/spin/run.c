@@ -134,6 +134,17 @@ static void show_event(struct run *r, const struct ts_edge *edge) {
                   search_fault_error(shape, edge) == SEARCH_ASSERTION);
 }
 
+/* True, after a message, if the current state is a model error, as failed initial values are.
+ */
+static bool state_fails(const struct run *r) {
+  uint32_t fault = TS_NONE;
+  ts_code(r->ts)->violated(r->ts, r->steps.previous, r->steps.previous_length, 0, &fault);
+  if (fault != TS_NONE)
+    print_failure(r, r->ts->shape->fault[fault].place, r->ts->shape->fault[fault].message,
+                  false);
+  return fault != TS_NONE;
+}
+
 /* Moves on to a state; `before` is NULL for the initial one. */
 static void enter(struct run *r, const uint8_t *before, const uint8_t *state, uint32_t length) {
   const struct ts_shape *shape = r->ts->shape;
@@ -225,6 +236,8 @@ static bool show_trail(const struct shown *shown) {
     print_failure(&r, claim != NULL && p->place.line == 0 ? claim->place : p->place,
                   is_formula ? p->text : "end state in claim reached", is_formula);
   }
+  if (fine && r.step < r.most && !error->in_last_event && error->kind == SEARCH_MODEL_ERROR)
+    state_fails(&r);
   if (fine)
     print_end(&r);
   steps_close(&r.steps, budget);
@@ -278,7 +291,9 @@ static bool walk(struct run *r, struct expand *expand, bool *has_failed) {
   memset(row, 0, expand->batch.stride);
   ts_memory_request(r->ts, TS_MEMORY_RESET);
   const uint32_t length = ts_code(r->ts)->initial(r->ts, 0, row);
-  for (bool goes_on = show_step(r, 0, NULL, row, length); goes_on && !*has_failed;) {
+  bool goes_on = show_step(r, 0, NULL, row, length);
+  *has_failed = state_fails(r);
+  while (goes_on && !*has_failed) {
     ts_memory_request(r->ts, TS_MEMORY_MARK);
     if (!expand_state(expand, r->steps.previous, r->steps.previous_length))
       return false;
@@ -289,7 +304,8 @@ static bool walk(struct run *r, struct expand *expand, bool *has_failed) {
     goes_on = show_step(r, 0, edge, expand_row(expand, i), edge->length);
     *has_failed = edge->kind != TS_FINE;
   }
-  for (uint32_t i = 0; i < r->ts->shape->n_variables && expand->batch.n == 0; i++)
+  for (uint32_t i = 0; i < r->ts->shape->n_variables && expand->batch.n == 0 && !*has_failed;
+       i++)
     if (spin_is_alive(r->ts->shape, i, r->steps.previous)) {
       printf("%*stimeout\n", spin_has(r->s, SPIN_NO_INDENT) ? 0 : 6, "");
       break;

@@ -329,8 +329,15 @@ static void place_slot(struct frames *f, uint32_t number, bool *seen) {
                   first, base);
 }
 
-/* Slots that would make the vector too long are left out: there is a model error where one
- * would be needed. */
+/* The slots from this one on are not part of the vector. */
+static void drop_seats(struct ir_model *m, uint32_t first) {
+  for (uint32_t i = first; i < m->n_slots; i++)
+    for (uint32_t k = 0; k < m->slot[i].n_seats; k++)
+      m->slot[i].seat[k].process->n_seats--;
+}
+
+/* Slots that would make the vector too long are left out: a `run` that needs one has
+ * reached a limit. */
 static bool place_slots(struct frames *f) {
   struct ir_model *m = f->model;
   bool *seen = ARENA_ARRAY(f->arena, m->n_processes, bool);
@@ -341,6 +348,17 @@ static bool place_slots(struct frames *f) {
       continue;
     if (i < m->n_active || i == 0)
       return false;
+    m->slots_limit =
+        f->offset > TS_MAX_BYTES
+            ? arena_printf(
+                  f->arena,
+                  "process %u does not fit in the state vector, whose limit is %u bytes", i,
+                  TS_MAX_BYTES)
+            : arena_printf(
+                  f->arena,
+                  "process %u does not fit in the state vector, whose limit is %u values", i,
+                  FRAMES_MOST_SLOTS);
+    drop_seats(m, i);
     f->slots.n = before.slots.n;
     f->variables.n = before.variables.n;
     f->components.n = before.components.n;
@@ -367,6 +385,7 @@ bool ir_frames(struct ir_model *m, struct ir_frames *out) {
   if (array_slots(m) > TS_MAX_BYTES || m->n_processes > IR_MAX_TEMPLATES)
     return false;
   ir_live(m);
+  m->slots_limit = NULL;
   m->has_tags = false;
   for (uint32_t i = 0; i < m->n_slots; i++)
     m->has_tags |= m->slot[i].n_seats > 1;

@@ -116,6 +116,8 @@ static void emit_violated(struct emit *e) {
     emit_line(e, "memset(run, 0, sizeof *run);");
     emit_know_pieces(e, "run->");
   }
+  if (e->failed_start > 0)
+    emit_line(e, "if (from == 0) return *fault = %uu, 0;", e->failed_start - 1);
   emit_line(e, "*fault = TS_NONE;");
   emit_line(e, "switch (from) {");
   for (uint32_t i = 0; i < e->model->n_properties; i++) {
@@ -325,6 +327,10 @@ static bool emit_guarded(struct emit *e, struct undo *undo) {
     e->shape->no_place = 1 + emit_fault(e, m, EMIT_FAULT, (struct span){NULL, 0, 0},
                                         "more processes live than there are places for");
   emit_body(e, undo);
+  if (e->late_faults.n > 0)
+    text_printf(&e->tables, "#define LATE_FAULTS %uu\n", e->faults.n);
+  for (uint32_t i = 0; i < e->late_faults.n; i++)
+    *ARENA_PUSH(e->arena, &e->faults) = e->late_faults.at[i];
   arena_guard(e->arena, outer);
   return true;
 }
@@ -341,6 +347,8 @@ bool native_emit(const struct ir_model *m, const struct ir_actions *actions,
                    .has_frames = m->has_instances,
                    .has_committed = ir_has_committed(m),
                    .counts_back = options->undo != NULL && !m->synchronous,
+                   .fault_base = "",
+                   .failed_start = options->failed_start,
                    .special = emit_special};
   struct text *const own[] = {&e.body, &e.tables, &e.expr, &e.place};
   for (size_t i = 0; i < sizeof own / sizeof *own; i++) {

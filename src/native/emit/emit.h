@@ -90,8 +90,9 @@ struct emit {
   struct ts_shape *shape;
   struct arena *arena;
   bool report_truncation, fold_all, counts_back;
-  bool has_committed; /* some location of the model is committed */
-  bool by_offset;     /* variables are named by where they are in the state */
+  bool has_committed;    /* some location of the model is committed */
+  uint32_t failed_start; /* see struct native_options */
+  bool by_offset;        /* variables are named by where they are in the state */
 
   struct text body, tables, expr, place;
   struct text *out; /* &body */
@@ -127,7 +128,8 @@ struct emit {
   struct emit_faults {
     struct ts_fault *at;
     uint32_t n, capacity;
-  } faults;
+  } faults, late_faults;  /* the latter follow the former in the shape */
+  const char *fault_base; /* C text before the number of a fault in a check */
   struct emit_places {
     struct ts_place *at;
     uint32_t n, capacity;
@@ -342,6 +344,8 @@ void emit_locations(struct emit *, const char *base);
 /* A table of a flag per template and location, and where each template's begin. */
 void emit_flags(struct emit *, const char *name,
                 void (*mark)(const struct ir_process *, bool *flag));
+/* How many states inside an atomic sequence can be held at once. */
+uint32_t emit_held_rows(const struct emit *);
 void emit_machine_head(struct emit *, struct text *);
 
 /* next_state.c */

@@ -293,10 +293,15 @@ static void make_edges(struct claiming *c, struct claim *claim) {
 /* The last two faults of a claim with variables: see ts/product/claim_steps.c. */
 static void add_limits(struct claiming *c) {
   const struct ts_place place = ir_place(c->frame->proctype->span);
-  *ARENA_PUSH(c->l->arena, &c->faults) = (struct ts_fault){
-      .message = "a step of the claim may go in more than 128 ways", .place = place};
-  *ARENA_PUSH(c->l->arena, &c->faults) = (struct ts_fault){
-      .message = "a step of the claim does not come to an end", .place = place};
+  *ARENA_PUSH(c->l->arena, &c->faults) =
+      (struct ts_fault){.message = "a step of the claim may go in more than 128 ways",
+                        .place = place,
+                        .is_limit = true};
+  *ARENA_PUSH(c->l->arena, &c->faults) =
+      (struct ts_fault){.message = "a step of the claim does not come to an end within 100000 "
+                                   "statements and 1000 choices",
+                        .place = place,
+                        .is_limit = true};
 }
 
 static bool changes_anything(const struct flow *f) {

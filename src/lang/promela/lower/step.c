@@ -72,13 +72,25 @@ static void assign_struct(struct promela_lower *l, struct lower_effects *list,
     assign(l, list, stmt->span, to.at[i], from.at[i]);
 }
 
+/* `_ = value` does nothing unless the value is a model error. */
+static void discard(struct promela_lower *l, struct lower_effects *list,
+                    const struct promela_stmt *stmt) {
+  struct lower_exprs value = {NULL, 0, 0};
+  *ARENA_PUSH(l->arena, &value) = lower_expr(l, stmt->a);
+  if (!ir_may_fail(value.at[0]))
+    return;
+  struct ir_effect *e = new_effect(l, list, IR_PRINT, stmt->span);
+  e->argument = value.at;
+  e->n_arguments = 1;
+}
+
 static void assignment(struct promela_lower *l, struct lower_effects *list,
                        const struct promela_stmt *stmt) {
   const struct promela_expr *target = stmt->target;
   if (target->kind == PROMELA_PRIORITY)
     set_priority(l, list, stmt, lower_new(l, IR_SELF, target->span), lower_expr(l, stmt->a));
   else if (target->kind == PROMELA_SCRATCH)
-    (void)lower_expr(l, stmt->a);
+    discard(l, list, stmt);
   else if (stmt->a->kind == PROMELA_RUN)
     run(l, list, stmt->a, lower_target(l, target));
   else if (target->type.base == PROMELA_STRUCT)

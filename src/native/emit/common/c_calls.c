@@ -46,8 +46,8 @@ void emit_piece(struct emit *e, const struct emit_context *in, const struct ir_p
   e->escaped = true;
   e->helpers |= in->escape.needs | EMIT_PIECES;
   emit_line(e, "if (h%u) {", how);
-  emit_line(e, "  %s%uu + h%u%s", in->escape.head, faults_of(e, piece) - 1, how,
-            in->escape.tail);
+  emit_line(e, "  %s%s%uu + h%u%s", in->escape.head, e->fault_base, faults_of(e, piece) - 1,
+            how, in->escape.tail);
   emit_line(e, "}");
 }
 

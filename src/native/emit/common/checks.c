@@ -40,7 +40,7 @@ void emit_check(struct emit *e, const struct emit_context *in, uint32_t fault,
   e->escaped = true;
   e->helpers |= in->escape.needs;
   emit_line(e, "if (%s) {", condition);
-  emit_line(e, "  %s%uu%s", in->escape.head, fault, in->escape.tail);
+  emit_line(e, "  %s%s%uu%s", in->escape.head, e->fault_base, fault, in->escape.tail);
   emit_line(e, "}");
 }
 

@@ -1,7 +1,7 @@
 /* effect.c - the effects of an edge, one after the other.
  *
  * Assignments are in write.c. The others, which only models with instances have, are
- * here: assertions, which let the step go on; prints, which only the trace shows; the
+ * here: assertions, which let the step go on; prints, whose output only the trace has; the
  * making of a process; and its priority.
  */
 #include "native/emit/emit.h"
@@ -21,46 +21,75 @@ static void assertion(struct emit *e, const struct emit_context *in,
   emit_statement(e, "if (!", from, tail);
 }
 
-/* An argument that cannot be worked out is no error of the run, which does not print: its bit
- * is set in the last word. */
-static void print_argument(struct emit *e, const struct emit_context *in,
-                           const struct ir_expr *argument, uint32_t i) {
+/* Evaluates argument i of a print into a variable, whose name is returned. A model error is a
+ * fault of the step, which goes on as it does in Spin, and sets the argument's bit in the
+ * variable `unknownL<print>`. */
+static const char *checked_argument(struct emit *e, const struct emit_context *in,
+                                    const struct ir_effect *effect, uint32_t i,
+                                    uint32_t print) {
   const bool escaped = e->escaped;
   const uint32_t label = e->labels++;
   const size_t from = e->expr.length;
   struct emit_context own = *in;
-  snprintf(own.escape.head, sizeof own.escape.head, "(void)");
-  snprintf(own.escape.tail, sizeof own.escape.tail, "; goto unknown_%u;", label);
-  own.escape.needs = 0;
+  char head[96], tail[48];
+  snprintf(head, sizeof head, "unknownL%u |= %uu; if (broken == TS_NONE) broken = ", print,
+           i < 31 ? 1u << i : 1u << 31);
+  snprintf(tail, sizeof tail, "; goto printL%u;", label);
+  emit_escape(&own, 0, head, tail);
   e->escaped = false;
-  emit_bare(e, &own, argument);
-  emit_statement(e, "word(run->trace, (uint32_t)(", from, "));");
-  if (e->escaped) {
-    emit_line(e, "if (0) {");
-    emit_line(e, "unknown_%u:", label);
-    emit_line(e, "  word(run->trace, 0);");
-    emit_line(e, "  unknown |= %uu;", i < 31 ? 1u << i : 1u << 31);
-    emit_line(e, "}");
-  }
+  emit_line(e, "int32_t valueL%u = 0;", label);
+  emit_line(e, "{");
+  emit_bare(e, &own, effect->argument[i]);
+  snprintf(head, sizeof head, "valueL%u = ", label);
+  emit_statement(e, head, from, ";");
+  emit_line(e, "}");
+  if (e->escaped)
+    emit_line(e, "printL%u:;", label);
   e->escaped = escaped;
+  return arena_printf(e->arena, "valueL%u", label);
 }
 
+/* Arguments that cannot fail are evaluated only for the trace. */
 static void print(struct emit *e, const struct emit_context *in,
                   const struct ir_effect *effect) {
-  uint32_t number = e->prints.n;
-  *ARENA_PUSH(e->arena, &e->prints) =
-      (struct ts_print){effect->text ? effect->text : "", ir_place(effect->span)};
+  const uint32_t number = e->prints.n, label = e->labels++;
+  const char **value = ARENA_ARRAY(e->arena, effect->n_arguments + (size_t)1, const char *);
+  *ARENA_PUSH(e->arena, &e->prints) = (struct ts_print){effect->text, ir_place(effect->span)};
+  emit_line(e, "uint32_t unknownL%u = 0;", label);
+  for (uint32_t i = 0; i < effect->n_arguments; i++)
+    if (ir_may_fail(effect->argument[i]))
+      value[i] = checked_argument(e, in, effect, i, label);
   emit_line(e, "if (run->trace && !run->muted) {");
   e->depth++;
   emit_line(e, "word(run->trace, TS_TRACE_PRINT);");
-  emit_line(e, "uint32_t unknown = 0;");
   emit_line(e, "word(run->trace, %u);", effect->n_arguments + 2);
   emit_line(e, "word(run->trace, %u);", number);
-  for (uint32_t i = 0; i < effect->n_arguments; i++)
-    print_argument(e, in, effect->argument[i], i);
-  emit_line(e, "word(run->trace, unknown);");
+  for (uint32_t i = 0; i < effect->n_arguments; i++) {
+    const size_t from = e->expr.length;
+    if (value[i] != NULL)
+      text_puts(&e->expr, value[i]);
+    else
+      emit_bare(e, in, effect->argument[i]);
+    emit_statement(e, "word(run->trace, (uint32_t)(", from, "));");
+  }
+  emit_line(e, "word(run->trace, unknownL%u);", label);
   e->depth--;
   emit_line(e, "}");
+}
+
+/* A value that is dropped. Its faults are numbered from LATE_FAULTS on, after all others, which
+ * trails of earlier releases name by number. */
+static void discard(struct emit *e, const struct emit_context *in,
+                    const struct ir_effect *effect) {
+  const struct emit_faults faults = e->faults;
+  const size_t from = e->expr.length;
+  e->faults = e->late_faults;
+  e->fault_base = "LATE_FAULTS + ";
+  emit_operand(e, in, effect->argument[0]);
+  emit_statement(e, "(void)", from, ";");
+  e->fault_base = "";
+  e->late_faults = e->faults;
+  e->faults = faults;
 }
 
 static void set_priority(struct emit *e, const struct emit_context *in,
@@ -83,7 +112,10 @@ static void set_priority(struct emit *e, const struct emit_context *in,
 /* The arguments are worked out first, then the place is taken. */
 static void run(struct emit *e, const struct emit_context *in, const struct ir_effect *effect) {
   const struct ir_process *p = effect->process;
-  uint32_t fault = emit_fault(e, effect, EMIT_FAULT, effect->span, "too many processes");
+  const char *limit = e->model->slots_limit;
+  uint32_t fault = emit_fault(e, effect, EMIT_FAULT, effect->span,
+                              limit != NULL ? limit : "too many processes");
+  e->faults.at[fault].is_limit = limit != NULL;
   uint32_t label = e->labels++;
   char number[24], arguments[24];
   if (p->n_seats == 0) { /* nobody ever gets here (ir/layout/process_slots.c) */
@@ -148,7 +180,10 @@ static void effect_of(struct emit *e, const struct emit_context *in,
     assertion(e, in, effect);
     break;
   case IR_PRINT:
-    print(e, in, effect);
+    if (effect->text != NULL)
+      print(e, in, effect);
+    else
+      discard(e, in, effect);
     break;
   case IR_RUN:
     run(e, in, effect);

@@ -37,7 +37,7 @@ static void print_clear(const struct ir_model *m, struct text *out) {
   text_puts(out, " } while (0)\n");
 }
 
-static uint32_t stack_rows(const struct emit *e) {
+uint32_t emit_held_rows(const struct emit *e) {
   uint64_t rows = FRAME_STACK_BYTES / ts_stride(e->shape);
   rows = rows < FRAME_STACK_LEAST ? FRAME_STACK_LEAST : rows;
   return rows > FRAME_STACK_MOST ? FRAME_STACK_MOST : (uint32_t)rows;
@@ -45,8 +45,9 @@ static uint32_t stack_rows(const struct emit *e) {
 
 void emit_machine_head(struct emit *e, struct text *out) {
   const struct ir_model *m = e->model;
-  text_printf(out, "#define HELD %u\n#define FIELDS %u\n#define STATEMENTS %u\n", stack_rows(e),
-              e->most_fields ? e->most_fields : 1, ts_notes(e->shape)->n_statements);
+  text_printf(out, "#define HELD %u\n#define FIELDS %u\n#define STATEMENTS %u\n",
+              emit_held_rows(e), e->most_fields ? e->most_fields : 1,
+              ts_notes(e->shape)->n_statements);
   if (e->most_zeroes > 0)
     text_printf(out, "#define ZEROES %u\n", e->most_zeroes);
   if (m->live_varies)

@@ -49,6 +49,8 @@ static void print_ends(struct emit *e) {
             "\nstatic int32_t ends(const struct ts *ts, const uint8_t *s, uint32_t length) {");
   e->depth = 1;
   emit_line(e, "int32_t i;");
+  if (e->failed_start > 0)
+    emit_line(e, "if (s) return 1;");
   if (e->helpers & EMIT_RUNS) {
     emit_line(e, "struct ts_event cursor = {0, 0};");
     emit_line(e, "struct ts_batch none;");
@@ -241,6 +243,8 @@ static void print_entry(struct emit *e) {
             "length,\n                          struct ts_event *cursor, const uint64_t "
             "*skip, struct ts_batch *out) {");
   emit_line(e, "  uint32_t any;");
+  if (e->failed_start > 0)
+    emit_line(e, "  if (state) return 0;");
   emit_line(e, "  return look(%sstate, length, cursor, skip, out, &any);\n}", knows(e, "ts, "));
 }
 

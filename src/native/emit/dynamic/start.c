@@ -5,6 +5,8 @@
  */
 #include "native/emit/emit.h"
 
+#include "native/native.h"
+
 #include <stdio.h>
 
 /* The number of the first channel that process `self` has of its own. */
@@ -165,7 +167,9 @@ static void print_initial(struct emit *e) {
   emit_line(e, "  struct run nothing;");
   emit_line(e, "  memset(&nothing, 0, sizeof nothing);");
   emit_know_pieces(e, "nothing.");
-  emit_line(e, "  return make_first(&nothing, row);\n}");
+  emit_line(e, "  const uint32_t length = make_first(&nothing, row);");
+  emit_line(e, "  if (which != %uu) return length;", NATIVE_INITIAL_FAULT);
+  emit_line(e, "  return nothing.stopped ? TS_NONE : nothing.late_fault;\n}");
   if (!e->report_truncation)
     return;
   emit_line(e, "\nstatic void initial_cuts(const struct ts *ts, uint64_t *truncated) {");
@@ -178,6 +182,7 @@ static void print_initial(struct emit *e) {
   emit_line(e, "  make_first(&only, (uint8_t *)row);\n}");
 }
 
+/* The first model error in the initial values of a process is left in run->late_fault. */
 void emit_first(struct emit *e) {
   const struct ir_model *m = e->model;
   emit_line(e, "\nstatic uint32_t make_first(struct run *const run, uint8_t *row) {");
@@ -185,12 +190,14 @@ void emit_first(struct emit *e) {
   for (uint32_t i = 0; i < m->n_globals; i++)
     start_global(e, m->global[i]);
   start_handles(e);
+  emit_line(e, "run->late_fault = TS_NONE;");
   for (uint32_t i = 0; i < m->n_active; i++) {
     const struct ir_process *p = m->active[i];
-    text_printf(e->out, "  start_%u(run, row, slot_at[%u], %u", p->index, i, i);
+    text_printf(e->out, "  run->fault = start_%u(run, row, slot_at[%u], %u", p->index, i, i);
     for (uint32_t k = 0; k < p->n_parameters; k++)
       text_puts(e->out, ", 0");
     text_puts(e->out, ");\n");
+    emit_line(e, "if (run->late_fault == TS_NONE) run->late_fault = run->fault;");
     if (m->uses_priority)
       emit_line(e, "row[slot_at[%u] + PRIORITY] = %u;", i, (unsigned)(p->priority & 255));
   }

@@ -129,7 +129,8 @@ void emit_change_row(struct emit *e, const struct emit_context *in, const struct
 
 /* Whether the step may be a fault that has a successor. */
 static bool may_break(const struct emit *e, const struct ir_edge *edge) {
-  return has_effect(edge, IR_ASSERT) || (e->model->trace != NULL && edge->operation != NULL);
+  return has_effect(edge, IR_ASSERT) || has_effect(edge, IR_PRINT) ||
+         (e->model->trace != NULL && edge->operation != NULL);
 }
 
 static void open_row(struct emit *e, const struct emit_step *s) {
@@ -223,8 +224,11 @@ static void dstep(struct emit *e, const struct emit_context *in, const struct em
 static void long_step(struct emit *e, const struct emit_context *in,
                       const struct emit_step *s) {
   const struct ir_edge *edge = s->edge;
-  uint32_t fault = emit_fault(e, edge, EMIT_CONFLICT, edge->span,
-                              "too many steps in a row that are not stored");
+  char message[120];
+  snprintf(message, sizeof message,
+           "the open choices of an atomic sequence exceed the limit of %u states",
+           emit_held_rows(e));
+  uint32_t fault = emit_fault(e, edge, EMIT_CONFLICT, edge->span, message);
   e->faults.at[fault].is_limit = true;
   e->helpers |= EMIT_RUNS;
   bool escaped = e->escaped; /* what follows goes to a label of its own */

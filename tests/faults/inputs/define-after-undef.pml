@@ -1,0 +1,3 @@
+#undef N
+#define N 2
+active [N] proctype P() { skip }

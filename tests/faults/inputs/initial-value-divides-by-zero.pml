@@ -1,0 +1,2 @@
+byte zero;
+init { byte x = 4 / zero; do :: x++ od }

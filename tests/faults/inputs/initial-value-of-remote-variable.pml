@@ -1,0 +1,3 @@
+proctype P() { byte x; skip }
+byte g = P:x;
+init { run P() }
