@@ -124,12 +124,12 @@ struct ir_expr *lower_target(struct promela_lower *l, const struct promela_expr 
   struct path path = find_path(l, e);
   if (path.home->variable != NULL)
     return path_expr(l, &path, e->span);
-  struct lower_exprs fields = {NULL, 0, 0};
   diag_error(l->diag, e->span, "a whole struct cannot be used here");
   diag_hint(l->diag, "name one of its fields");
   l->has_failed = true;
-  flatten(l, &path, e->span, &fields);
-  return fields.at[0];
+  while (path.home->variable == NULL)
+    path.home = &path.home->field[0];
+  return path_expr(l, &path, e->span);
 }
 
 void lower_elements(struct promela_lower *l, const struct lower_home *home, struct span span,
