@@ -59,9 +59,11 @@ enum emit_helper {
   EMIT_CHANNEL_AT = 1 << 17, /* where they are, */
   EMIT_CHANNEL_OF = 1 << 18, /* in which component, */
   EMIT_CHANNEL_KIND = 1 << 19,
-  EMIT_PIECES = 1 << 20, /* C text of the model */
-  EMIT_ZEROES = 1 << 21, /* senders of handshakes have dead variables */
-  EMIT_BEFORE = 1 << 22  /* it goes backward */
+  EMIT_PIECES = 1 << 20,         /* C text of the model */
+  EMIT_ZEROES = 1 << 21,         /* senders of handshakes have dead variables */
+  EMIT_BEFORE = 1 << 22,         /* it goes backward */
+  EMIT_CONDITIONS = 1 << 23,     /* a condition may be a model error */
+  EMIT_RECEIVER_FAILED = 1 << 24 /* so may the `provided` clause of a receiver */
 };
 
 /* Where in the generated text something is printed. Handed down by value of its parts: whoever
@@ -88,8 +90,9 @@ struct emit {
   struct ts_shape *shape;
   struct arena *arena;
   bool report_truncation, fold_all, counts_back;
-  bool has_committed; /* some location of the model is committed */
-  bool by_offset;     /* variables are named by where they are in the state */
+  bool has_committed;    /* some location of the model is committed */
+  uint32_t failed_start; /* see struct native_options */
+  bool by_offset;        /* variables are named by where they are in the state */
 
   struct text body, tables, expr, place;
   struct text *out; /* &body */
@@ -125,7 +128,8 @@ struct emit {
   struct emit_faults {
     struct ts_fault *at;
     uint32_t n, capacity;
-  } faults;
+  } faults, late_faults;  /* the latter follow the former in the shape */
+  const char *fault_base; /* C text before the number of a fault in a check */
   struct emit_places {
     struct ts_place *at;
     uint32_t n, capacity;
@@ -184,6 +188,8 @@ void emit_escape(struct emit_context *, unsigned needs, const char *head, const 
 /* A check: if the condition holds, the event is a model error. */
 void emit_check(struct emit *, const struct emit_context *, uint32_t fault, const char *format,
                 ...) __attribute__((format(printf, 4, 5)));
+/* The same for a fault that is computed: `fault` is C text, whose value may be TS_NONE. */
+void emit_check_fault(struct emit *, const struct emit_context *, const char *fault);
 /* Reading or writing `bytes` of a vector: emit_cell(), an offset, emit_cell_end(). */
 void emit_cell(struct text *, const char *base, uint32_t bytes, bool is_signed);
 const char *emit_cell_end(uint32_t bytes, bool is_signed);
@@ -338,6 +344,8 @@ void emit_locations(struct emit *, const char *base);
 /* A table of a flag per template and location, and where each template's begin. */
 void emit_flags(struct emit *, const char *name,
                 void (*mark)(const struct ir_process *, bool *flag));
+/* How many states inside an atomic sequence can be held at once. */
+uint32_t emit_held_rows(const struct emit *);
 void emit_machine_head(struct emit *, struct text *);
 
 /* next_state.c */

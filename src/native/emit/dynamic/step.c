@@ -75,10 +75,9 @@ const char *emit_mask_text(const struct emit *e, const struct ir_edge *edge, cha
 /* In a condition: the step is executable, and a model error. */
 static void escape_condition(struct emit_context *in, const struct emit_step *s) {
   char head[96], tail[48];
-  snprintf(head, sizeof head, "if (WANTED(n, act + %uu)) { n = failed(run, n, act + %uu, ",
-           s->number, s->number);
-  snprintf(tail, sizeof tail, "); } goto afterL%u;", s->label);
-  emit_escape(in, EMIT_FAILED, head, tail);
+  snprintf(head, sizeof head, "n = condition_failed(run, n, act + %uu, ", s->number);
+  snprintf(tail, sizeof tail, "); goto afterL%u;", s->label);
+  emit_escape(in, EMIT_CONDITIONS, head, tail);
 }
 
 static void escape_row(struct emit_context *in, const struct emit_step *s) {
@@ -130,7 +129,8 @@ void emit_change_row(struct emit *e, const struct emit_context *in, const struct
 
 /* Whether the step may be a fault that has a successor. */
 static bool may_break(const struct emit *e, const struct ir_edge *edge) {
-  return has_effect(edge, IR_ASSERT) || (e->model->trace != NULL && edge->operation != NULL);
+  return has_effect(edge, IR_ASSERT) || has_effect(edge, IR_PRINT) ||
+         (e->model->trace != NULL && edge->operation != NULL);
 }
 
 static void open_row(struct emit *e, const struct emit_step *s) {
@@ -224,8 +224,11 @@ static void dstep(struct emit *e, const struct emit_context *in, const struct em
 static void long_step(struct emit *e, const struct emit_context *in,
                       const struct emit_step *s) {
   const struct ir_edge *edge = s->edge;
-  uint32_t fault = emit_fault(e, edge, EMIT_CONFLICT, edge->span,
-                              "too many steps in a row that are not stored");
+  char message[120];
+  snprintf(message, sizeof message,
+           "the open choices of an atomic sequence exceed the limit of %u states",
+           emit_held_rows(e));
+  uint32_t fault = emit_fault(e, edge, EMIT_CONFLICT, edge->span, message);
   e->faults.at[fault].is_limit = true;
   e->helpers |= EMIT_RUNS;
   bool escaped = e->escaped; /* what follows goes to a label of its own */
@@ -434,6 +437,10 @@ static void taking_step(struct emit *e, const struct emit_context *in,
   }
   emit_statement(e, "if (", from, ") {");
   e->depth++;
+  if (s->checks_provided)
+    emit_line(e, "if (denied != TS_NONE) return receiver_failed(run, n, act + %uu, denied);",
+              s->number);
+  e->helpers |= s->checks_provided ? EMIT_RECEIVER_FAILED : 0;
   bool matches = emit_matches(e, in, o);
   if (matches) {
     emit_statement(e, "if (", from, ") {");
