@@ -45,7 +45,7 @@ enum direction { IDLE, WRITES, READS };
 struct sink {
   struct budget *budget;
   enum direction direction;
-  bool failed;
+  bool failed, is_unnamed;
   int file; /* being read */
   const char *path;
   struct staged staged; /* being written */
@@ -101,7 +101,7 @@ static void begin(struct sink *sink, const char *path, enum direction direction)
   drop(sink);
   sink->path = path;
   sink->direction = direction;
-  sink->failed = false;
+  sink->failed = sink->is_unnamed = false;
   sink->why[0] = '\0';
   sink->done = 0;
   sink->serial = sink->at = sink->end = 0;
@@ -295,6 +295,14 @@ bool sink_is_fine(const struct sink *sink) {
 
 bool sink_is_read(const struct sink *sink) {
   return sink->direction == READS;
+}
+
+void sink_set_unnamed(struct sink *sink) {
+  sink->is_unnamed = true;
+}
+
+bool sink_is_unnamed(const struct sink *sink) {
+  return sink->is_unnamed;
 }
 
 const char *sink_why(const struct sink *sink) {

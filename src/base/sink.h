@@ -50,6 +50,10 @@ void sink_refuse(struct sink *, const char *what);
 /* Whether it is being read. */
 bool sink_is_read(const struct sink *);
 
+/* Declares that the file being read holds structs without field names (record.h). */
+void sink_set_unnamed(struct sink *);
+bool sink_is_unnamed(const struct sink *);
+
 /* A name of at most 15 characters between parts: written, or compared with what is there. */
 void sink_section(struct sink *, const char *name);
 

@@ -9,10 +9,12 @@
 
 #include "base/bits.h"
 #include "base/clock.h"
+#include "base/record.h"
 #include "base/source.h"
 #include "base/staged.h"
 #include "base/terminal.h"
 #include "report/outfile.h"
+#include "search/reduce/reduce.h"
 
 #include <errno.h>
 #include <limits.h>
@@ -22,13 +24,22 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum {
+enum format {
   OLDEST = 14,
-  SEQUENTIAL = 15 /* the last without partitions */,
-  FORMAT = 16,
-  EVERY = 600 /* seconds */,
-  MOST_TEXT = 1 << 24
+  SEQUENTIAL = 15,  /* the last without partitions */
+  UNNAMED_SET = 17, /* the last with raw structs; 16 is the same in one file */
+  FORMAT = 18,
+  SET_FORMAT = 19 /* the same, written by ranks */
 };
+
+enum { EVERY = 600 /* seconds */, MOST_TEXT = 1 << 24 };
+
+#define FIELD(...) RECORD_FIELD(struct checkpoint_stage, __VA_ARGS__)
+static const struct record_field stage_fields[] = {
+    FIELD("merging", merging, 0),
+    FIELD("is_automatic", is_automatic, 8),
+};
+#undef FIELD
 
 /* Of the whole text: a file may hold only its beginning. */
 static uint64_t text_hash(const char *text) {
@@ -42,11 +53,11 @@ static uint64_t text_hash(const char *text) {
 
 /* ---- the file ------------------------------------------------------------------------- */
 
-static void put_head(const struct checkpoint *c, struct sink *sink) {
+static void put_head(struct checkpoint *c, struct sink *sink) {
   size_t n = strnlen(c->options, MOST_TEXT);
   sink_section(sink, "checkpoint");
   sink_put_number(sink, c->shape->places);
-  sink_put(sink, &c->stage, sizeof c->stage);
+  record_pass(RECORD(stage_fields, 16), &c->stage, sink);
   sink_put_number(sink, n);
   sink_put(sink, c->options, n);
   sink_put_number(sink, text_hash(c->options));
@@ -68,15 +79,15 @@ const char *checkpoint_mismatch(const struct checkpoint *c, struct arena *arena,
 }
 
 /* The part that can be read before the model. */
-static const char *take_head(struct checkpoint *c, struct loaded *l, uint32_t format) {
+static const char *take_head(struct checkpoint *c, struct loaded *l) {
   struct sink *sink = c->sink;
   sink_section(sink, "checkpoint");
   l->places = (uint32_t)sink_take_count(sink, UINT32_MAX);
   c->stage = (struct checkpoint_stage){.merging = TS_MERGE_LEGACY};
-  c->has_job = format > OLDEST;
-  c->has_partitions = format > SEQUENTIAL;
-  if (format > OLDEST)
-    sink_take(sink, &c->stage, sizeof c->stage);
+  c->has_job = c->format > OLDEST;
+  c->has_partitions = c->format > SEQUENTIAL;
+  if (c->format > OLDEST)
+    record_pass(RECORD(stage_fields, 16), &c->stage, sink);
   const uint64_t n = sink_take_count(sink, MOST_TEXT);
   char *found = arena_alloc(l->arena, n + 1);
   sink_take(sink, found, n);
@@ -132,7 +143,7 @@ static uint64_t write_parts(struct checkpoint *c, const struct checkpoint_set *s
                             struct search *search, struct cluster_failure *failure) {
   struct ranks *ranks = c->ranks;
   c->part = checkpoint_set_path(set, c->write, ranks->me);
-  if (sink_create(c->sink, c->part.at, CHECKPOINT_SET_FORMAT)) {
+  if (sink_create(c->sink, c->part.at, SET_FORMAT)) {
     checkpoint_set_pass_part(set, ranks->me, c->sink);
     search_save(search, c->sink);
   }
@@ -158,7 +169,7 @@ static bool write_set(struct checkpoint *c, struct search *search) {
   const uint64_t bytes = write_parts(c, &set, search, &failure);
   if (c->ranks->me > 0)
     return failure.status == 0;
-  if (failure.status == 0 && sink_create(c->sink, c->write, CHECKPOINT_SET_FORMAT)) {
+  if (failure.status == 0 && sink_create(c->sink, c->write, SET_FORMAT)) {
     checkpoint_set_pass_manifest(&set, c->ranks, c->sink);
     put_head(c, c->sink);
   }
@@ -251,6 +262,16 @@ static const char *open_write(struct checkpoint *c, const char *given, struct ar
   return fine ? NULL : sink_why(c->sink);
 }
 
+/* Returns the format of the file, or 0 if the sink has refused it. */
+static uint32_t read_file(struct sink *sink, const char *path) {
+  uint32_t format = SET_FORMAT;
+  if (!sink_read(sink, path, OLDEST, &format))
+    return 0;
+  if (format <= UNNAMED_SET)
+    sink_set_unnamed(sink);
+  return format;
+}
+
 /* The parts of a manifest that has a second name, from checkpoint_keep_old(), must stay. */
 static void take_manifest(struct checkpoint *c) {
   struct stat info;
@@ -276,19 +297,22 @@ const char *checkpoint_open(struct checkpoint *c, const struct options *o, struc
     why = open_write(c, write, l->arena, options);
   if (why != NULL || c->resume == NULL)
     return why;
-  uint32_t format = CHECKPOINT_SET_FORMAT;
-  if (sink_read(c->sink, c->resume, OLDEST, &format) && format == CHECKPOINT_SET_FORMAT)
+  c->format = read_file(c->sink, c->resume);
+  if (c->format == SET_FORMAT || c->format == UNNAMED_SET)
     take_manifest(c);
   else if (c->ranks != NULL)
     sink_refuse(c->sink, "was written without --mpi: resume it without");
-  return sink_is_fine(c->sink) ? take_head(c, l, format) : sink_why(c->sink);
+  return sink_is_fine(c->sink) ? take_head(c, l) : sink_why(c->sink);
 }
 
-/* The end of what put_head() wrote. */
-static void take_shape(struct checkpoint *c, const struct ts_shape *shape) {
+/* This and take_layout() read the end of what put_head() wrote. */
+static void take_model(struct checkpoint *c, const struct ts_shape *shape) {
   sink_same(c->sink, shape->model_hash, "was written for another model");
   if (c->has_partitions)
     sink_same(c->sink, c->headers, "was written for a model with other headers");
+}
+
+static void take_layout(struct checkpoint *c, const struct ts_shape *shape) {
   sink_same(c->sink, ts_stride(shape), "was written for another layout of the model");
   sink_same(c->sink, shape->n_actions, "was written for another layout of the model");
   for (uint32_t i = 0; i < 2; i++)
@@ -298,29 +322,83 @@ static void take_shape(struct checkpoint *c, const struct ts_shape *shape) {
 
 /* Only rank 0 reads the manifest to its end. */
 static void open_part(struct checkpoint *c) {
-  uint32_t format = CHECKPOINT_SET_FORMAT;
   if (c->ranks->me == 0 && !sink_commit(c->sink))
     return;
   c->part = checkpoint_set_path(&c->resumed, c->resume, c->ranks->me);
-  if (sink_read(c->sink, c->part.at, OLDEST, &format))
+  if (read_file(c->sink, c->part.at) != 0)
     checkpoint_set_pass_part(&c->resumed, c->ranks->me, c->sink);
 }
 
-const char *checkpoint_begin(struct checkpoint *c, const struct ts_shape *shape,
-                             struct search_options *search) {
+/* ---- searches that an earlier version may have got wrong -------------------------------- */
+
+static bool has_provided(const struct ir_model *model) {
+  for (uint32_t i = 0; i < model->n_processes; i++)
+    if (model->process[i]->provided != NULL)
+      return true;
+  return false;
+}
+
+/* The feature for which the writer of this format could miss errors, or NULL. `model` is NULL
+ * for nets and C models. */
+static const char *unsound_feature(uint32_t format, const struct ir_model *model,
+                                   bool has_claim, bool uses_por) {
+  if (format > UNNAMED_SET)
+    return NULL;
+  if (uses_por && has_claim)
+    return "partial order reduction with a claim";
+  if (uses_por && model != NULL && model->exclusives.claim.n > 0)
+    return "partial order reduction with 'xr' or 'xs'";
+  if (model != NULL && has_provided(model))
+    return "'provided'";
+  return NULL;
+}
+
+bool checkpoint_distrusts(struct checkpoint *c, const struct loaded *l,
+                          const struct ts_shape *shape, bool uses_por) {
+  const char *feature =
+      unsound_feature(c->format, l->model, shape->product_of != NULL, uses_por);
+  if (c->distrusted == NULL)
+    c->distrusted = feature;
+  return feature != NULL;
+}
+
+static void note_distrust(const struct checkpoint *c) {
+  if (c->distrusted != NULL && !c->typed->value[OPTION_QUIET].given)
+    fprintf(c->typed->messages,
+            "note: the version that wrote %s could miss errors under %s; the affected searches "
+            "start again\n",
+            c->resume, c->distrusted);
+}
+
+/* ---- beginning a search ----------------------------------------------------------------- */
+
+const char *checkpoint_begin(struct checkpoint *c, const struct loaded *l,
+                             const struct ts_shape *shape, struct search_options *search) {
   struct search_checkpoint_options *options = &search->checkpoint;
   c->is_collective = search->parallel.ranks != NULL;
   c->shape = shape;
   options->elapsed = clock_now() - c->last;
   if (!checkpoint_is_pending(c))
     return NULL;
-  options->resume = c->sink;
+  const struct reduction_kind *kind = search->reduce.kind;
+  const bool uses_por = kind != NULL && (kind->traits & REDUCTION_CHOOSES);
+  const bool reads_head = c->ranks == NULL || c->ranks->me == 0;
   c->is_resumed = true;
-  if (c->ranks == NULL || c->ranks->me == 0)
-    take_shape(c, shape);
-  if (c->ranks != NULL)
-    open_part(c);
-  return sink_is_fine(c->sink) ? NULL : sink_why(c->sink);
+  if (reads_head)
+    take_model(c, shape);
+  if (checkpoint_distrusts(c, l, shape, uses_por)) {
+    sink_drop(c->sink);
+  } else {
+    options->resume = c->sink;
+    if (reads_head)
+      take_layout(c, shape);
+    if (c->ranks != NULL)
+      open_part(c);
+  }
+  if (!sink_is_fine(c->sink))
+    return sink_why(c->sink);
+  note_distrust(c);
+  return NULL;
 }
 
 void checkpoint_close(struct checkpoint *c) {

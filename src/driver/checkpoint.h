@@ -23,6 +23,8 @@ struct checkpoint_stage {
 struct checkpoint {
   struct checkpoint_stage stage;
   const char *write, *resume; /* paths, or NULL */
+  uint32_t format;            /* of the file that is resumed */
+  const char *distrusted;     /* the feature that makes a search of it start again, or NULL */
   bool is_resumed;            /* later searches of the command start afresh */
   bool has_job;               /* the file that is resumed has the part of put_job() */
   bool has_partitions;        /* and that says how many each search had, */
@@ -60,10 +62,15 @@ const char *checkpoint_keep_old(const struct checkpoint *, struct arena *);
 static inline bool checkpoint_is_pending(const struct checkpoint *c) {
   return c->resume != NULL && !c->is_resumed;
 }
-/* Before each search that may be saved: completes its options. If it is the one in the file,
- * the notes are read. Returns why it cannot go on, or NULL. */
-const char *checkpoint_begin(struct checkpoint *, const struct ts_shape *,
-                             struct search_options *);
+/* True if the version that wrote the file could miss errors in such a search, which then has to
+ * start again. checkpoint_begin() tells the user. */
+bool checkpoint_distrusts(struct checkpoint *, const struct loaded *, const struct ts_shape *,
+                          bool uses_por);
+/* Before each search that may be saved: completes its options. If it is the one in the file and
+ * can be trusted, the notes are read and checkpoint.resume is set. Returns why it cannot go on,
+ * or NULL. */
+const char *checkpoint_begin(struct checkpoint *, const struct loaded *,
+                             const struct ts_shape *, struct search_options *);
 void checkpoint_close(struct checkpoint *);
 
 #endif

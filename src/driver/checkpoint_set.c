@@ -2,6 +2,7 @@
 #include "driver/checkpoint_set.h"
 
 #include "base/bits.h"
+#include "base/record.h"
 #include "base/source.h"
 #include "base/staged.h"
 
@@ -12,6 +13,14 @@
 #include <unistd.h>
 
 enum kind { MANIFEST, PART };
+
+#define FIELD(...) RECORD_FIELD(struct checkpoint_set, __VA_ARGS__)
+static const struct record_field set_fields[] = {
+    FIELD("id", id, 0),
+    FIELD("slot", slot, 8),
+    FIELD("stem", stem, 16),
+};
+#undef FIELD
 
 struct checkpoint_set checkpoint_set_next(const struct checkpoint_set *last,
                                           const char *manifest) {
@@ -47,7 +56,7 @@ void checkpoint_set_pass_manifest(struct checkpoint_set *set, const struct ranks
   sink_same(sink, MANIFEST,
             "is the part of one rank: resume from the file that --checkpoint named");
   sink_pass_count(sink, &n, UINT32_MAX);
-  sink_pass(sink, set, sizeof *set);
+  record_pass(RECORD(set_fields, 240), set, sink);
   snprintf(what, sizeof what,
            "was written by %u rank%s: resume it with mpirun -np %u and --mpi", (unsigned)n,
            n == 1 ? "" : "s", (unsigned)n);

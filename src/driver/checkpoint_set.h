@@ -12,8 +12,6 @@
 
 #include <limits.h>
 
-enum { CHECKPOINT_SET_FORMAT = 17 };
-
 struct checkpoint_set {
   uint64_t id;    /* random, and in each file of the set; 0: there is no set */
   uint64_t slot;  /* 0 or 1 */

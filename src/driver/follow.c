@@ -36,7 +36,8 @@ static void open_attempt(struct job *job, const struct cluster_command *command,
   } else if (a == NULL) {
     fail_as_blank(job, failure);
   } else {
-    const char *why = checkpoint_begin(job->checkpoint, a->system.ts->shape, &a->search);
+    const char *why =
+        checkpoint_begin(job->checkpoint, a->variant->loaded, a->system.ts->shape, &a->search);
     if (why != NULL)
       cluster_fail(failure, 2, why);
   }

@@ -264,10 +264,14 @@ static bool set_limits(struct job *job, const struct job_request *request, struc
     search->checkpoint = (struct search_checkpoint_options){0};
     return true;
   }
+  const bool was_pending = checkpoint_is_pending(job->checkpoint);
   job->progress.limit = &search->limit;
   job->checkpoint->note[0] = a->net.model == NULL ? NULL : &a->net.most.in_marking;
   job->checkpoint->note[1] = a->net.model == NULL ? NULL : &a->net.most.in_place;
-  const char *why = checkpoint_begin(job->checkpoint, a->system.ts->shape, search);
+  const char *why =
+      checkpoint_begin(job->checkpoint, a->variant->loaded, a->system.ts->shape, search);
+  if (was_pending && search->checkpoint.resume == NULL)
+    job->task[request->task].effort.pause = 0;
   return why == NULL || job_refuse(job, why);
 }
 

@@ -12,7 +12,7 @@
 
 #include "report/progress.h"
 
-/* What a task has been given so far, in units of work. Checkpoints hold it. */
+/* What a task has been given so far, in units of work. Checkpoints hold it (job_file.c). */
 struct job_effort {
   uint64_t first;          /* of its first search, if that was cut short; else 0 */
   uint64_t turn;           /* the allowance of its last turn */

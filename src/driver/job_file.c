@@ -2,31 +2,61 @@
  *
  * It holds the effort spent on each task, and the results of the complete searches in the order
  * in which they ended. A task that ended at a limit is searched again, since the limits may
- * have changed. A search is named by its task, its stage and its number of partitions, from
- * which the plan derives its methods, the engine included.
+ * have changed, and so is one that an earlier version may have verified wrongly. A search is
+ * named by its task, its stage and its number of partitions, from which the plan derives its
+ * methods, the engine included.
  */
 #include "driver/job_file.h"
 
 #include "base/clock.h"
+#include "base/record.h"
 
 static const char other_model[] = "was written for another model";
+
+#define FIELD(...) RECORD_FIELD(struct outcome_totals, __VA_ARGS__)
+static const struct record_field totals_fields[] = {
+    FIELD("searches", searches, 0), FIELD("states", states, 8),
+    FIELD("events", events, 16),    FIELD("search_seconds", search_seconds, 24),
+    FIELD("seconds", seconds, 32),
+};
+#undef FIELD
+
+#define FIELD(...) RECORD_FIELD(struct job_effort, __VA_ARGS__)
+static const struct record_field effort_fields[] = {
+    FIELD("first", first, 0),          FIELD("turn", turn, 8),
+    FIELD("probes", probes, 16),       FIELD("probed", probed, 24),
+    FIELD("has_cycle", has_cycle, 32), FIELD("pause", pause, 40),
+};
+#undef FIELD
+
+#define FIELD(...) RECORD_FIELD(struct variant_key, __VA_ARGS__)
+static const struct record_field key_fields[] = {
+    FIELD("reductions", reductions, 0),
+    FIELD("control", control, 4),
+    FIELD("places", places, 8),
+};
+#undef FIELD
+
+static void pass_key(struct variant_key *key, struct sink *sink) {
+  record_pass(RECORD(key_fields, 12), key, sink);
+}
 
 static void pass_effort(struct job *job, struct sink *sink) {
   sink_section(sink, "job");
   sink_same(sink, loaded_hash(job->plan->loaded), other_model);
   sink_same(sink, job->plan->n_tasks, other_model);
-  sink_pass(sink, &job->totals, sizeof job->totals);
+  record_pass(RECORD(totals_fields, 40), &job->totals, sink);
   sink_pass(sink, &job->is_unmerged, sizeof job->is_unmerged);
   sink_pass(sink, &job->is_unreduced, sizeof job->is_unreduced);
   for (uint32_t i = 0; i < job->plan->n_tasks; i++)
-    sink_pass(sink, &job->task[i].effort, sizeof job->task[i].effort);
+    record_pass(RECORD(effort_fields, 48), &job->task[i].effort, sink);
 }
 
 static bool pass_result(struct attempt *a, struct sink *sink) {
   sink_pass_number(sink, &a->net.most.in_marking);
   sink_pass_number(sink, &a->net.most.in_place);
   if (a->search.parallel.partitions > 0)
-    sink_pass(sink, &a->result.parallel, sizeof a->result.parallel);
+    search_parallel_pass(&a->result.parallel, sink);
   return search_result_pass(&a->result, a->system.ts->shape, sink);
 }
 
@@ -55,7 +85,7 @@ void job_file_put(void *context, struct sink *sink) {
         continue;
       sink_put_number(sink, true);
       put_search(job, a, sink);
-      sink_put(sink, &a->variant->key, sizeof a->variant->key);
+      pass_key(&a->variant->key, sink);
       pass_result(a, sink);
     }
   sink_put_number(sink, false);
@@ -73,8 +103,8 @@ static struct job_request take_search(const struct job *job, struct sink *sink) 
 
 static bool take_result(struct job *job, struct sink *sink) {
   const struct job_request request = take_search(job, sink);
-  struct variant_key key;
-  sink_take(sink, &key, sizeof key);
+  struct variant_key key = {0};
+  pass_key(&key, sink);
   job->variants.has_answer = true;
   struct attempt *a = sink_is_fine(sink) ? job_begin(job, &request, &key) : NULL;
   job->variants.has_answer = false;
@@ -84,7 +114,16 @@ static bool take_result(struct job *job, struct sink *sink) {
   a->is_searched = true;
   if (!pass_result(a, sink))
     return false;
-  job_keep(job, a, true);
+  if (a->result.error.kind == SEARCH_NO_ERROR &&
+      checkpoint_distrusts(job->checkpoint, a->variant->loaded, a->system.ts->shape,
+                           a->result.figures.choice.is_used)) {
+    job->outer = NULL;
+    job->inner = a;
+    job_drop_inner(job);
+    job->task[request.task].effort.pause = 0;
+  } else {
+    job_keep(job, a, true);
+  }
   return true;
 }
 

@@ -15,7 +15,23 @@
 #include "base/array.h"
 #include "base/bits.h"
 #include "base/clock.h"
-#include "base/sink.h"
+#include "base/record.h"
+
+#define FIELD(...) RECORD_FIELD(struct store_rebuild, __VA_ARGS__)
+static const struct record_field rebuild_fields[] = {
+    FIELD("cached", cached, 0),
+    FIELD("anchors", anchors, 4),
+    FIELD("variants", variants, 8),
+};
+#undef FIELD
+
+#define FIELD(...) RECORD_FIELD(struct search_found, __VA_ARGS__)
+static const struct record_field found_fields[] = {
+    FIELD("number", number, 0),        FIELD("action", event.action, 8),
+    FIELD("choice", event.choice, 12), FIELD("length", length, 16),
+    FIELD("order", order, 24),
+};
+#undef FIELD
 
 static void pass_store_kind(const struct store_kind **kind, struct sink *sink) {
   uint32_t n = 0, which = sink_is_read(sink) ? 0 : store_position(*kind);
@@ -62,7 +78,7 @@ bool search_pass_head(struct search *s, struct sink *sink) {
   sink_pass(sink, &config->parameter, sizeof config->parameter);
   sink_pass(sink, &config->size, sizeof config->size);
   sink_pass(sink, &config->hash_bits, sizeof config->hash_bits);
-  sink_pass(sink, &config->rebuild, sizeof config->rebuild);
+  record_pass(RECORD(rebuild_fields, 12), &config->rebuild, sink);
   sink_pass(sink, &config->kept_bits, sizeof config->kept_bits);
   sink_pass(sink, &config->states, sizeof config->states);
   sink_pass(sink, &config->room, sizeof config->room);
@@ -105,7 +121,7 @@ static void pass_error_kind(struct search_error *error, struct sink *sink) {
 /* The first error and its trail, if it was made. */
 static bool pass_error(struct search *s, struct sink *sink) {
   pass_error_kind(&s->result->error, sink);
-  sink_pass(sink, &s->found, sizeof s->found);
+  record_pass(RECORD(found_fields, 32), &s->found, sink);
   const bool fine = pass_trail(s->result, sink);
   if (sink_is_read(sink))
     s->kept_trail = s->result->error.trail.event;
@@ -144,9 +160,10 @@ static bool pass_figures(struct search *s, struct sink *sink) {
   struct worker *w = s->worker;
   double now = clock_now(), seconds = s->before + (now - s->began);
   sink_section(sink, "figures");
-  sink_same(sink, sizeof w->figures, "was written by another version of this program");
-  sink_pass(sink, &w->figures, sizeof w->figures);
-  sink_pass(sink, &w->reducer.worth, sizeof w->reducer.worth);
+  if (sink_is_unnamed(sink))
+    sink_take_number(sink); /* the size of the struct that follows */
+  search_figures_pass(&w->figures, sink);
+  worth_pass(&w->reducer.worth, sink);
   sink_pass(sink, &seconds, sizeof seconds);
   sink_pass(sink, &w->found, sizeof w->found);
   sink_pass(sink, &w->lost, sizeof w->lost);
@@ -156,7 +173,6 @@ static bool pass_figures(struct search *s, struct sink *sink) {
   sink_pass(sink, &s->moving.at, sizeof s->moving.at);
   sink_pass(sink, &s->result->limit, sizeof s->result->limit);
   if (sink_is_read(sink)) {
-    w->figures.level.width = NULL;
     s->before = seconds;
     w->clock.next = w->clock.work;
     search_schedule_look(s);
@@ -222,13 +238,9 @@ static bool pass_widths(struct search_result *result, struct sink *sink) {
 
 bool search_result_pass(struct search_result *result, const struct ts_shape *shape,
                         struct sink *sink) {
-  struct search_figures figures = result->figures;
-  figures.level.width = NULL;
   sink_section(sink, "result");
-  sink_pass(sink, &figures, sizeof figures);
+  search_figures_pass(&result->figures, sink);
   if (sink_is_read(sink)) {
-    result->figures = figures;
-    result->figures.level.width = NULL;
     result->error.trail.initial = TS_NONE;
     if (!search_open_notes(result, shape))
       return false;

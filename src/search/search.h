@@ -426,6 +426,10 @@ struct search_result {
  * fails is kept by the sink. */
 void search_save(struct search *, struct sink *);
 
+/* Save or load all members but the pointers. */
+void search_figures_pass(struct search_figures *, struct sink *);
+void search_parallel_pass(struct search_parallel *, struct sink *);
+
 /* Saves the result of a complete search, or loads it into one that has only its budget. The
  * estimates are left out. False if memory ran out or the sink refused.
  */

@@ -9,6 +9,7 @@
 #include "search/parallel/lineage.h"
 
 #include "base/array.h"
+#include "base/record.h"
 #include "store/room/save.h"
 #include "store/store.h"
 
@@ -115,11 +116,19 @@ struct lineage_step lineage_get(const struct lineage *l, uint64_t number) {
   return step;
 }
 
+#define FIELD(...) RECORD_FIELD(struct lineage_step, __VA_ARGS__)
+static const struct record_field step_fields[] = {
+    FIELD("parent", parent, 0),
+    FIELD("partition", partition, 8),
+    FIELD("nth", nth, 12),
+};
+#undef FIELD
+
 bool lineage_pass(struct lineage *l, struct sink *sink) {
   void *code = l->code, *block = l->block;
   sink_section(sink, "lineage");
   sink_pass_number(sink, &l->n);
-  sink_pass(sink, &l->last, sizeof l->last);
+  record_pass(RECORD(step_fields, 16), &l->last, sink);
   const bool fine = array_pass(sink, l->budget, BUDGET_PARENTS, &code, &l->room, &l->used, 1) &&
                     array_pass(sink, l->budget, BUDGET_PARENTS, &block, &l->block_room,
                                &l->n_blocks, sizeof *l->block);

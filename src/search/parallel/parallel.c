@@ -9,6 +9,7 @@
 
 #include "base/array.h"
 #include "base/clock.h"
+#include "base/record.h"
 #include "store/room/save.h"
 
 enum {
@@ -27,6 +28,18 @@ enum {
 
 /* ---- saving ---------------------------------------------------------------------------- */
 
+#define FIELD(...) RECORD_FIELD(struct team_progress, __VA_ARGS__)
+static const struct record_field progress_fields[] = {
+    FIELD("room", room, 0),
+    FIELD("window", window, 8),
+    FIELD("levels", levels, 16),
+    FIELD("look", look, 24),
+    FIELD("peak_stored", peak_stored, 32),
+    FIELD("peak_open", peak_open, 40),
+    FIELD("peak_nodes", peak_nodes, 48),
+};
+#undef FIELD
+
 static bool pass_whole(struct team *t, struct sink *sink) {
   struct search *s = &t->whole;
   double seconds = s->before + (clock_now() - s->began);
@@ -34,7 +47,8 @@ static bool pass_whole(struct team *t, struct sink *sink) {
   sink_section(sink, "team");
   sink_same(sink, t->transport.n, "was written for another number of partitions");
   sink_same(sink, t->is_packed, "was written for another transport");
-  sink_pass(sink, &t->at, sizeof t->at);
+  record_pass(RECORD(progress_fields, 56), &t->at, sink);
+  search_parallel_pass(&t->at.figures, sink);
   sink_pass(sink, &seconds, sizeof seconds);
   s->before = sink_is_read(sink) ? seconds : s->before;
   search_pass_moves(s->result, sink);

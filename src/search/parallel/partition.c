@@ -8,6 +8,7 @@
 
 #include "base/array.h"
 #include "base/clock.h"
+#include "base/record.h"
 #include "store/room/save.h"
 
 /* What OWCTY asks of a store, without the sequential engine's arcs. */
@@ -63,6 +64,26 @@ static struct search_options options_of(struct partition *p) {
   return options;
 }
 
+#define FIELD(...) RECORD_FIELD(struct partition_progress, __VA_ARGS__)
+static const struct record_field progress_fields[] = {
+    FIELD("taken", taken, 0),
+    FIELD("level_end", level_end, 8),
+    FIELD("rows", rows, 16),
+    FIELD("unrefs", unrefs, 24),
+    FIELD("head", head, 32),
+    FIELD("tail", tail, 40),
+    FIELD("shipped", shipped, 48),
+    FIELD("room", room, 72),
+    FIELD("most", most, 80),
+    FIELD("rest.action", rest.action, 88),
+    FIELD("rest.choice", rest.choice, 92),
+    FIELD("nth", nth, 96),
+    FIELD("rest_nth", rest_nth, 100),
+    FIELD("sent", sent, 104),
+    FIELD("is_partial", is_partial, 108),
+};
+#undef FIELD
+
 /* While cycles are looked for, the breadth-first search has nothing under way. */
 static void pass_boxes(struct partition *p, struct sink *sink) {
   const struct transport *transport = &p->team->transport;
@@ -71,7 +92,7 @@ static void pass_boxes(struct partition *p, struct sink *sink) {
   struct rows fired = p->fired;
   if (is_empty)
     at.rows = at.sent = fired.batch.n = 0;
-  sink_pass(sink, &at, sizeof at);
+  record_pass(RECORD(progress_fields, 112), &at, sink);
   rows_pass(&fired, sink);
   for (uint32_t i = 0; i < transport->n; i++) {
     struct box *box = transport_outbox(transport, p->me, i);

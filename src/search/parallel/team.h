@@ -62,7 +62,7 @@ struct orders {
   uint32_t only;   /* the partition whose turn it is to store, under a limit on states */
 };
 
-/* The part of a team that a checkpoint holds as it is. */
+/* The part of a team that a checkpoint holds, by the table in parallel.c. */
 struct team_progress {
   uint64_t room;   /* bytes of a box */
   uint64_t window; /* of waiters, a power of two; 0: no state waits */
@@ -122,7 +122,7 @@ struct waiter {
   uint8_t flags;
 };
 
-/* The part of a partition that a checkpoint holds as it is. */
+/* The part of a partition that a checkpoint holds, by the table in partition.c. */
 struct partition_progress {
   uint64_t taken, level_end; /* states that were fired, and that will be when the level ends */
   uint64_t rows;             /* sent in the last round, */

@@ -7,6 +7,8 @@
  */
 #include "search/reduce/por/cost_model.h"
 
+#include "base/record.h"
+
 #include <string.h>
 
 enum {
@@ -201,4 +203,55 @@ void worth_look(struct worth *w) {
   w->next_look = samples ? w->turn + 1 : w->next_sample;
   if (w->judge < w->next_look && judges)
     w->next_look = w->judge;
+}
+
+#define FIELD(...) RECORD_FIELD(struct worth_grade, __VA_ARGS__)
+static const struct record_field grade_fields[] = {
+    FIELD("tried", tried, 0),
+    FIELD("won", won, 8),
+    FIELD("wins", wins, 16),
+    FIELD("left", left, 24),
+    FIELD("work", work, 32),
+    FIELD("nothing", nothing, 40),
+    FIELD("noted", noted, 48),
+    FIELD("absent", absent, 56),
+    FIELD("noted_before", noted_before, 64),
+    FIELD("absent_before", absent_before, 72),
+    FIELD("stopped", stopped, 80),
+};
+#undef FIELD
+
+#define FIELD(...) RECORD_FIELD(struct worth, __VA_ARGS__)
+static const struct record_field fields[] = {
+    FIELD("turn", turn, 0),
+    FIELD("judge", judge, 8),
+    FIELD("age", age, 16),
+    FIELD("sample", sample, 24),
+    FIELD("last_sample", last_sample, 32),
+    FIELD("next_sample", next_sample, 40),
+    FIELD("next_look", next_look, 48),
+    FIELD("few", few, 56),
+    FIELD("few_notes", few_notes, 64),
+    FIELD("tries", tries, 72),
+    FIELD("always", always, 76),
+    FIELD("follows", follows, 77),
+    FIELD("full_states", full_states, 80),
+    FIELD("full_events", full_events, 88),
+    FIELD("judged", judged, 96),
+    FIELD("walks", walks, 104),
+    FIELD("lost", lost, 108),
+    FIELD("n_notes", n_notes, 112),
+    FIELD("note", note, 120),
+    FIELD("by", by, 1144),
+    FIELD("seen", seen, 1272),
+    FIELD("filter", filter, 1400),
+};
+#undef FIELD
+
+_Static_assert(SEARCH_GRADES == 3, "checkpoints hold three strategies, and 3 in `by`");
+
+void worth_pass(struct worth *w, struct sink *sink) {
+  for (uint32_t i = 0; i < SEARCH_GRADES; i++)
+    record_pass(RECORD(grade_fields, 88), &w->grade[i], sink);
+  record_pass(RECORD(fields, 1912), w, sink);
 }

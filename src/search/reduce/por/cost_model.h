@@ -64,6 +64,8 @@ struct worth {
 
 /* By `judge_at`, `without` and `always` of the options. */
 void worth_open(struct worth *, const struct search_reduce_options *);
+/* Saves it, or loads it after worth_open(). A new member needs a row in its tables. */
+void worth_pass(struct worth *, struct sink *);
 
 /* Whether a grade left something out often enough of late to be tried in all states: in one
  * try of so many. A guess leaves out what is near; a set that is seldom found may cut off much,

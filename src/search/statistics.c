@@ -1,0 +1,98 @@
+/* statistics.c - the statistics of a search as the fields of a checkpoint (base/record.h).
+ *
+ * A new counter gets a row with RECORD_ADDED. It is 0 for the work before an older checkpoint.
+ */
+#include "search/search.h"
+
+#include "base/record.h"
+
+#define FIELD(...) RECORD_FIELD(struct search_figures, __VA_ARGS__)
+static const struct record_field sequential[] = {
+    FIELD("stored", stored, 0),
+    FIELD("open", open, 8),
+    FIELD("visited", visited, 16),
+    FIELD("matched", matched, 24),
+    FIELD("events", events, 32),
+    FIELD("deadlocks", deadlocks, 40),
+    FIELD("errors", errors, 48),
+    FIELD("depth", depth, 56),
+    FIELD("nested", nested, 64),
+    FIELD("seconds", seconds, 72),
+    FIELD("expected_wrong_matches", expected_wrong_matches, 80),
+    FIELD("peak.stored", peak.stored, 88),
+    FIELD("peak.open", peak.open, 96),
+    FIELD("peak.stack", peak.stack, 104),
+    FIELD("peak.tree", peak.tree, 112),
+    FIELD("forgetting.is_used", forgetting.is_used, 120),
+    FIELD("forgetting.reached", forgetting.reached, 128),
+    FIELD("forgetting.states", forgetting.states, 136),
+    FIELD("forgetting.revisited", forgetting.revisited, 144),
+    FIELD("forgetting.once", forgetting.once, 152),
+    FIELD("forgetting.uncounted", forgetting.uncounted, 160),
+    FIELD("forgetting.dropped", forgetting.dropped, 168),
+    FIELD("forgetting.caches", forgetting.caches, 176),
+    FIELD("forgetting.kept_known", forgetting.kept_known, 177),
+    FIELD("forgetting.full", forgetting.full, 184),
+    FIELD("sweep.is_used", sweep.is_used, 192),
+    FIELD("sweep.persistent", sweep.persistent, 200),
+    FIELD("sweep.widest_class", sweep.widest_class, 208),
+    FIELD("sweep.rounds", sweep.rounds, 216),
+    FIELD("first.is_used", first.is_used, 224),
+    FIELD("first.is_whole", first.is_whole, 225),
+    FIELD("first.is_pilot", first.is_pilot, 226),
+    FIELD("first.has_held", first.has_held, 227),
+    FIELD("first.visited", first.visited, 232),
+    FIELD("first.events", first.events, 240),
+    FIELD("first.bytes", first.bytes, 248),
+    FIELD("first.seconds", first.seconds, 256),
+    FIELD("por.is_used", choice.is_used, 264),
+    FIELD("por.local.reduced", choice.reduced[SEARCH_GRADE_ALONE], 272),
+    FIELD("por.cluster.reduced", choice.reduced[SEARCH_GRADE_CLUSTER], 280),
+    FIELD("por.stubborn.reduced", choice.reduced[SEARCH_GRADE_STUBBORN], 288),
+    FIELD("por.refused", choice.refused, 296),
+    FIELD("por.untried", choice.untried, 304),
+    FIELD("por.left_out", choice.left_out, 312),
+    FIELD("por.local.stopped", choice.stopped[SEARCH_GRADE_ALONE], 320),
+    FIELD("por.cluster.stopped", choice.stopped[SEARCH_GRADE_CLUSTER], 321),
+    FIELD("por.stubborn.stopped", choice.stopped[SEARCH_GRADE_STUBBORN], 322),
+    FIELD("level.known", level.known, 328),
+    FIELD("level.back_edges_known", level.back_edges_known, 329),
+    FIELD("level.n", level.n, 336),
+    FIELD("level.widest", level.widest, 344),
+    FIELD("level.back_edges", level.back_edges, 352),
+    FIELD("level.longest_back_edge", level.longest_back_edge, 360),
+    FIELD("store.states", memory.store.states, 376),
+    FIELD("store.bytes", memory.store.bytes, 384),
+    FIELD("store.reserved", memory.store.reserved, 392),
+    FIELD("store.index_bytes", memory.store.index_bytes, 400),
+    FIELD("store.vector_bytes", memory.store.vector_bytes, 408),
+    FIELD("store.wrong_matches", memory.store.wrong_matches, 424),
+    FIELD("store.wrong_chance", memory.store.wrong_chance, 432),
+    FIELD("store.kept_bits", memory.store.kept_bits, 440),
+    FIELD("store.set_bits", memory.store.set_bits, 444),
+    FIELD("store.table_bits", memory.store.table_bits, 448),
+    FIELD("store.rebuilds", memory.store.rebuilds, 456),
+    FIELD("store.refired", memory.store.refired, 464),
+    FIELD("memory.open", memory.open, 472),
+    FIELD("memory.parents", memory.parents, 480),
+    FIELD("memory.resident", memory.resident, 488),
+};
+#undef FIELD
+
+#define FIELD(...) RECORD_FIELD(struct search_parallel, __VA_ARGS__)
+static const struct record_field parallel[] = {
+    FIELD("partitions", partitions, 0), FIELD("threads", threads, 4),
+    FIELD("ranks", ranks, 8),           FIELD("rounds", rounds, 16),
+    FIELD("crossed", crossed, 24),      FIELD("bytes", bytes, 32),
+    FIELD("largest", largest, 40),      FIELD("work", work, 48),
+    FIELD("critical", critical, 56),
+};
+#undef FIELD
+
+void search_figures_pass(struct search_figures *figures, struct sink *sink) {
+  record_pass(RECORD(sequential, 496), figures, sink);
+}
+
+void search_parallel_pass(struct search_parallel *figures, struct sink *sink) {
+  record_pass(RECORD(parallel, 64), figures, sink);
+}
