@@ -97,6 +97,44 @@ CHECKPOINTS["implied-safety"] = "workers.pml --ltl '<> (a == 0)' --reduce merge"
 CHECKPOINTS["workers-auto-strong"] = f"workers.pml --reduce auto {HOLDS} --fairness strong"
 CHECKPOINTS["planned"] = "workers.pml --plan auto --plan-after 20 --ltl '<> (a == 0)' --ltl '[] (a < 4)'"
 
+# Several properties: one is verified and one violated when the third is saved.
+SEVERAL = f"--ltl '<> (a == 0)' --ltl '[] (a < 1)' {HOLDS}"
+PLANNED = "--plan auto --plan-after 20"
+CHECKPOINTS["several"] = f"workers.pml --plan none {SEVERAL}"
+CHECKPOINTS["several-threads"] = f"counters.dve --threads 2 {SEVERAL}"
+CHECKPOINTS["several-planned"] = f"workers.pml {PLANNED} {SEVERAL}"
+CHECKPOINTS["planned-safety"] = f"counters.dve {PLANNED} --invariant 'c < 8'"
+CHECKPOINTS["planned-threads"] = f"counters.dve {PLANNED} --invariant 'c < 8' --threads 2"
+CHECKPOINTS["threads-cache"] = "counters.dve --threads 2 --forget cache,size=900"
+CHECKPOINTS["xs-unreduced"] = "xs-and-else-of-receiver.pml --plan none --order dfs --keep-going"
+
+# Models with errors that 2336d194 misses. In "finished" cases, it has wrongly verified the first property.
+MISSED = {
+    "missed-goto": "goto-loop.pml --reduce auto --ltl '[] (g == 0)'",
+    "missed-goto-planned": f"goto-loop.pml {PLANNED} --ltl '<> [] (g == 0)'",
+    "missed-goto-threads": "goto-loop.pml --reduce auto --threads 2 --ltl '[] (g == 0)'",
+    "missed-goto-finished": "goto-loop.pml --reduce auto --ltl '[] (g == 0)' --ltl '[] (g < 2)'",
+    "missed-channel": "channel-variable-cuts-no-cycle.pml --reduce auto",
+    "missed-xs": "xs-and-else-of-receiver.pml --reduce auto",
+    "missed-xs-planned": f"xs-and-else-of-receiver.pml {PLANNED}",
+    "missed-provided": "provided.pml",
+    "missed-provided-finished": "provided.pml --plan none --ltl '<> (turn == 1)' --ltl '[] (turn < 3)'",
+}
+CHECKPOINTS.update(MISSED)
+CHECKPOINTS["provided-violated"] = "provided.pml --plan none --ltl '[] (n < 2)' --ltl '[] (turn < 3)'"
+
+# The same as CHECKPOINTS, on two MPI ranks.
+SETS = {
+    "ranks": "counters.dve",
+    "ranks-several": f"counters.dve {SEVERAL}",
+    "ranks-planned": f"counters.dve {PLANNED} --invariant 'c < 8'",
+    "ranks-missed-goto": MISSED["missed-goto"],
+    "ranks-missed-provided": "provided.pml --plan none",
+}
+
+# The last checkpoint is written before this many visits of a search; by default 150.
+VISITS = {"missed-goto-finished": 100000, "missed-channel": 100, "missed-xs": 100, "missed-xs-planned": 100}
+
 # Commands whose JSON keys and value types are recorded.
 JSON = [
     "check counters.dve",

@@ -6,10 +6,15 @@ import os
 import shlex
 import shutil
 import subprocess
+import sys
 import tempfile
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
+
+sys.path.append(str(HERE.parent / "cli"))
+from harness import confined  # noqa: E402
+from mpirun import MPIRUN  # noqa: E402
 
 
 class Workspace:
@@ -18,11 +23,14 @@ class Workspace:
 
     def execute(self, *command):
         environment = dict(os.environ, XDG_CACHE_HOME=str(self.folder / "cache"), CAIRN_CPUS="1")
+        environment.update(confined(self.folder / "cache"))
         return subprocess.run(command, cwd=self.folder, env=environment, stdin=subprocess.DEVNULL,
                               capture_output=True, text=True, timeout=120)
 
     def run(self, arguments):
-        return self.execute(self.cairn, *shlex.split(arguments))
+        words = shlex.split(arguments)
+        launcher = [*MPIRUN, "--mca", "btl", "self,vader", "-np", "2"] if "--mpi" in words else []
+        return self.execute(*launcher, self.cairn, *words)
 
     def json(self, arguments):
         done = self.run(arguments + " --json -")
@@ -56,6 +64,11 @@ def summary(answer):
     states = claims[-1]["stored"] if claims else answer["states"]["stored"]
     return {"verdict": answer["verdict"], "error": (answer["error"] or {}).get("kind"), "states": states,
             "events": (claims[-1] if claims else answer)["events"]}
+
+
+def claims(answer):
+    """The verdict and size of each search for a claim."""
+    return [[claim["verdict"], claim["stored"]] for claim in answer.get("claims") or [] if claim["name"] is not None]
 
 
 def keys(value, path=""):

@@ -12,7 +12,7 @@ import sys
 from pathlib import Path
 
 import cases
-from common import HERE, keys, summary, workspace
+from common import HERE, claims, keys, summary, workspace
 
 
 def store(path, data):
@@ -27,15 +27,17 @@ def trails(w, golden):
             yield name, arguments
 
 
-def checkpoints(w, golden):
-    for name, arguments in cases.CHECKPOINTS.items():
+def checkpoints(w, golden, table, more=""):
+    for name, arguments in table.items():
         # The search saves itself as often as it can, and stops at the limit without saving again.
-        status = w.run(f"check {arguments} --checkpoint {name}.ckpt,0.000001 --max-visits 150").returncode
-        if status == 2:
+        visits = cases.VISITS.get(name, 150)
+        if w.run(f"check {arguments}{more} --checkpoint {name}.ckpt,0.000001 --max-visits {visits}").returncode == 2:
             continue
-        store(golden / f"{name}.ckpt.xz", lzma.compress((w.folder / f"{name}.ckpt").read_bytes()))
-        assert w.run(f"check {arguments} --resume {name}.ckpt --json result.json").returncode != 2, name
-        yield name, {"arguments": arguments, "result": summary(json.loads((w.folder / "result.json").read_text()))}
+        for path in [] if (golden / f"{name}.ckpt.xz").exists() else w.folder.glob(f"{name}.ckpt*"):
+            store(golden / f"{path.name}.xz", lzma.compress(path.read_bytes()))
+        assert w.run(f"check {arguments}{more} --resume {name}.ckpt --json result.json").returncode != 2, name
+        answer = json.loads((w.folder / "result.json").read_text())
+        yield name, {"arguments": arguments + more, "result": summary(answer), "claims": claims(answer)}
 
 
 def json_keys(w):
@@ -77,16 +79,17 @@ def main():
     golden, checkout = HERE / "golden" / sys.argv[1], Path(sys.argv[2]).resolve()
     golden.mkdir(parents=True, exist_ok=True)
     if sys.argv[3:]:
-        cases.TRAILS, cases.CHECKPOINTS = ({name: table[name] for name in sys.argv[3:] if name in table}
-                                           for table in (cases.TRAILS, cases.CHECKPOINTS))
+        cases.TRAILS, cases.CHECKPOINTS, cases.SETS = ({name: table[name] for name in sys.argv[3:] if name in table}
+                                                       for table in (cases.TRAILS, cases.CHECKPOINTS, cases.SETS))
         cases.JSON = []
     with workspace(checkout / "build/cairn") as w:
-        manifest = {"trail": dict(trails(w, golden)), "checkpoint": dict(checkpoints(w, golden)),
-                    "json": dict(json_keys(w))}
+        manifest = {"trail": dict(trails(w, golden)), "checkpoint": dict(checkpoints(w, golden, cases.CHECKPOINTS)),
+                    "set": dict(checkpoints(w, golden, cases.SETS, " --mpi")), "json": dict(json_keys(w))}
         if not sys.argv[3:]:
             manifest.update(command=dict(commands(w)), bench=bench(w, golden), **interfaces(w, golden, checkout))
     (golden / "manifest.json").write_text(json.dumps(manifest, indent=1) + "\n")
-    for kind, wanted in [("trail", cases.TRAILS), ("checkpoint", cases.CHECKPOINTS), ("json", cases.JSON)]:
+    for kind, wanted in [("trail", cases.TRAILS), ("checkpoint", cases.CHECKPOINTS), ("set", cases.SETS),
+                         ("json", cases.JSON)]:
         print(f"{kind}: {len(manifest[kind])} written; not supported:", *(n for n in wanted if n not in manifest[kind]))
 
 

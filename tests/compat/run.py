@@ -11,13 +11,21 @@ import shutil
 import sys
 from pathlib import Path
 
-from common import HERE, keys, summary, workspace
+from common import HERE, claims, keys, summary, workspace
 
 # Results of a release that were not justified. These searches merged statements unsoundly, so they are resumed
 # and then repeated with the remaining reductions. A search for a formula reported 0 deadlocks without counting.
 REPEATED = {("c9a53667", name): reduce for name, reduce in [
     ("workers-merge-weak", "none"), ("workers-auto-weak", "dead"), ("workers-auto-strong", "dead"),
     ("spinning-merge", "none"), ("spinning-auto", "por,dead")]}
+# Cases that hold a search which the writers of formats up to 17 could get wrong. It starts again, so the counts are
+# those of a new command. Those that have "missed" in their names must now find an error.
+RESTARTED = {
+    "partial order reduction with a claim": [
+        "*-auto-ltl", "ndfs-auto", "scc-auto", "owcty-auto", "planned", "several-planned", "*missed-goto*",
+        "missed-channel"],
+    "partial order reduction with 'xr' or 'xs'": ["missed-xs*"],
+    "'provided'": ["*provided*"]}
 NOW_NULL = {"check workers.pml --ltl '<>[](a == 0)'": ".deadlocks"}
 
 
@@ -35,18 +43,41 @@ def check_trail(w, golden, name, arguments, _):
     same(answer["error"]["kind"], re.search(r"^error (\S+)", text, re.M)[1])
 
 
+def unpack(w, golden, name):
+    """Returns the features for which the checkpoint must start again."""
+    for path in golden.glob(f"{name}.ckpt*.xz"):
+        (w.folder / path.stem).write_bytes(lzma.decompress(path.read_bytes()))
+    is_old = int.from_bytes((w.folder / f"{name}.ckpt").read_bytes()[8:12], sys.byteorder) <= 17
+    return [feature for feature, names in RESTARTED.items() if is_old and any(fnmatch.fnmatch(name, n) for n in names)]
+
+
+def resume(w, name, arguments):
+    done = w.run(f"check {arguments} --resume {name}.ckpt --json result.json")
+    assert done.returncode in (0, 1, 3), done.stderr
+    return json.loads((w.folder / "result.json").read_text()), done.stderr
+
+
 def check_checkpoint(w, golden, name, case, _):
-    (w.folder / "saved").write_bytes(lzma.decompress((golden / f"{name}.ckpt.xz").read_bytes()))
-    bare = " ".join([case["arguments"].split()[0], *re.findall("--allow-c", case["arguments"])])
-    expected, reduce = case["result"], REPEATED.get((golden.name, name))
-    if reduce:
-        expected = summary(w.json("check " + re.sub(r"--reduce \S+", "--reduce " + reduce, case["arguments"])))
-        same(expected["verdict"], case["result"]["verdict"])
-    for arguments in sorted({case["arguments"], bare}):
-        done = w.run(f"check {arguments} --resume saved --json result.json")
-        assert done.returncode in (0, 1, 3), done.stderr
-        same(summary(json.loads((w.folder / "result.json").read_text())), expected)
-        same("again without statement merging" in done.stderr, bool(reduce))
+    features, given = unpack(w, golden, name), case["arguments"]
+    bare = " ".join([given.split()[0], *re.findall(r"--allow-c|--mpi", given)])
+    expected, reduce = case, REPEATED.get((golden.name, name))
+    if reduce or features:
+        fresh = w.json("check " + (re.sub(r"--reduce \S+", "--reduce " + reduce, given) if reduce else given))
+        expected = {"result": summary(fresh), "claims": claims(fresh)}
+    for arguments in sorted({given, bare}):
+        answer, said = resume(w, name, arguments)
+        same(re.findall(r"could miss errors under (.*); the affected searches start again", said), features)
+        same("again without statement merging" in said, bool(reduce))
+        if "missed" in name:
+            same(case["result"]["verdict"], "verified")
+        elif name == "provided-violated":  # a new search would stop at the model error
+            same(claims(answer)[0], case["claims"][0])
+        elif features and not reduce and golden.name == "c9a53667":  # it keeps that release's merging
+            same(answer["guarantee"], "exact")
+        else:
+            same(summary(answer), expected["result"])
+            same(claims(answer), expected.get("claims", claims(answer)))
+        same(answer["verdict"], "violated" if "missed" in name else case["result"]["verdict"])
 
 
 def check_json(w, golden, arguments, expected, _):
@@ -77,8 +108,8 @@ def check_model(w, golden, name, expected, _):
     same(summary(w.json("check model.so --invariant !corner --keep-going")), expected)
 
 
-CHECKS = {"trail": check_trail, "checkpoint": check_checkpoint, "json": check_json, "command": check_command,
-          "bench": check_bench, "client": check_client, "model": check_model}
+CHECKS = {"trail": check_trail, "checkpoint": check_checkpoint, "set": check_checkpoint, "json": check_json,
+          "command": check_command, "bench": check_bench, "client": check_client, "model": check_model}
 
 
 def all_cases():
@@ -102,6 +133,9 @@ def main():
             continue
         if (kind == "client" and not options.library) or (options.no_pnml and ".pnml" in f"{name} {case}"):
             print(f"SKIPPED {label}: needs {'--library' if kind == 'client' else 'libxml2'}")
+            continue
+        if kind == "set" and not (shutil.which("mpirun") and Path(options.cairn).with_name("cairn-mpi.so").exists()):
+            print(f"SKIPPED {label}: needs mpirun and cairn-mpi.so")
             continue
         try:
             with workspace(options.cairn) as w:
