@@ -26,8 +26,10 @@
 /* When the kernel says nothing: what any machine of today has. */
 #define BUDGET_UNKNOWN (UINT64_C(1) << 30)
 
-/* A little more than the program and the code of an ordinary model occupy. */
-#define BUDGET_NOMINAL_PROGRAM (UINT64_C(6) << 20)
+/* A little more than the libraries and the code of an ordinary model add to the program, and
+ * the least that is assumed for all of these. */
+#define BUDGET_NOMINAL_EXTRA (UINT64_C(3400) << 10)
+#define BUDGET_NOMINAL_LEAST (UINT64_C(6) << 20)
 
 struct budget {
   struct budget *whole; /* of a share; else NULL */
@@ -96,8 +98,13 @@ uint64_t budget_left(const struct budget *budget) {
   return used < budget->limit ? budget->limit - used : 0;
 }
 
+static uint64_t nominal_program(void) {
+  const uint64_t bytes = machine_program_bytes() + BUDGET_NOMINAL_EXTRA;
+  return bytes > BUDGET_NOMINAL_LEAST ? bytes : BUDGET_NOMINAL_LEAST;
+}
+
 uint64_t budget_left_nominal(const struct budget *budget) {
-  uint64_t used = budget->whole == NULL ? BUDGET_NOMINAL_PROGRAM : 0;
+  uint64_t used = budget->whole == NULL ? nominal_program() : 0;
   for (enum budget_purpose purpose = 0; purpose < BUDGET_PURPOSES; purpose++)
     used += purpose == BUDGET_CODE ? 0 : budget_used(budget, purpose);
   used -= budget->own;

@@ -222,6 +222,10 @@ uint64_t machine_total_memory(const char *root) {
 extern char __ehdr_start[] __attribute__((visibility("hidden")));
 extern char _end[] __attribute__((visibility("hidden")));
 
+uint64_t machine_program_bytes(void) {
+  return (uintptr_t)_end - (uintptr_t)__ehdr_start;
+}
+
 /* Code, constants and variables are read into memory as they are needed, and stay: what has not
  * been needed yet counts, too. */
 uint64_t machine_own_memory(void) {
@@ -230,7 +234,7 @@ uint64_t machine_own_memory(void) {
     return 0;
   uint64_t libraries = 0;
   read_number("/proc/self/status", "VmLib:", &libraries);
-  const uint64_t mapped = libraries * 1024 + ((uintptr_t)_end - (uintptr_t)__ehdr_start);
+  const uint64_t mapped = libraries * 1024 + machine_program_bytes();
   return left(pages.resident, pages.shared) + (mapped > pages.shared ? mapped : pages.shared) +
          STACK_BYTES;
 }

@@ -22,6 +22,8 @@ uint64_t machine_total_memory(const char *root);
 
 /* Memory of the process in bytes: data, stack, and the code of program and libraries. */
 uint64_t machine_own_memory(void);
+/* The part of it that is the same in every run: the program's own code and variables. */
+uint64_t machine_program_bytes(void);
 
 /* Peak resident set of the process, in bytes. */
 uint64_t machine_peak_resident(void);

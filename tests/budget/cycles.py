@@ -3,7 +3,7 @@
 
     cycles.py [--cairn PROGRAM] [--step MIB]
 
-Three models run under each engine with budgets from 8M to 64M.
+Three models run under each engine with 3 to 59 MiB more than the program itself needs.
 """
 import argparse
 import collections
@@ -13,6 +13,9 @@ import os
 import subprocess
 import sys
 from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
+from budgets import with_room  # noqa: E402
 
 DEEP = (Path(__file__).resolve().parent.parent / "faults/inputs/deep-ltl.pml").read_text()
 COUNTERS = """int c[3], pad[8];
@@ -32,13 +35,14 @@ def main():
     parser.add_argument("--step", type=int, default=4)
     args = parser.parse_args()
     seen = collections.Counter()
-    for name, engine, mib in itertools.product(MODELS, ("ndfs", "scc", "owcty"), range(8, 65, args.step)):
+    for name, engine, mib in itertools.product(MODELS, ("ndfs", "scc", "owcty"), range(3, 60, args.step)):
         text, status = MODELS[name]
-        done = subprocess.run([args.cairn, "check", "-", "--claim", "p", "--cycles", engine, "--memory", f"{mib}M",
+        done = subprocess.run([args.cairn, "check", "-", "--claim", "p", "--cycles", engine,
+                               "--memory", with_room(args.cairn, mib),
                                "--max-states", "1200000", "--trail", os.devnull, "--json", "-"],
                               input=text, capture_output=True, text=True, timeout=600, check=False)
         if done.returncode not in (status, 3) or "internal error" in done.stderr:
-            print(f"FAILED {name} {engine} {mib}M: status {done.returncode} {done.stderr[-300:]}", flush=True)
+            print(f"FAILED {name} {engine} +{mib}M: status {done.returncode} {done.stderr[-300:]}", flush=True)
             seen["failed"] += 1
             continue
         answer = json.loads(done.stdout)

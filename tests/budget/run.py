@@ -24,7 +24,11 @@ import sys
 import tempfile
 import time
 
+sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+from budgets import own_mib  # noqa: E402
+
 MIB = 1 << 20
+ASSUMED = 4.7  # MiB of each budget in CASES stand for the program itself, and are replaced by its real size
 FIGURES = ["events", "deadlocks", "depth", "states", "memory", "seconds", "expected_wrong_matches"]
 
 
@@ -199,13 +203,14 @@ def main():
         def command(model, options, mib):
             compiler = [] if "--compiler" in options else ["--compiler", "tcc"]
             return [args.cairn, "check", "--json", "-", "--trail", os.devnull, "--no-deadlock",
-                    *(["--memory", "%dM" % mib] if mib else []), *compiler, *options, os.path.join(folder, model + ".dve")]
+                    *(["--memory", "%.1fM" % mib] if mib else []), *compiler, *options, os.path.join(folder, model + ".dve")]
 
         for name, model, mib, options, part, quick in CASES:
             if (args.names and name not in args.names) or (args.quick and not quick):
                 continue
             if "automaton" in options and "automaton" not in known:
                 continue
+            mib = round(mib - ASSUMED + own_mib(args.cairn), 1)
             one(name, command(model, options if part else [*options, "--time", "100"], mib), mib, part)
         if not args.names or "ulimit" in args.names:
             for order in ["bfs", "dfs"]:

@@ -22,6 +22,7 @@ from pathlib import Path
 
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 import schema  # noqa: E402
+from budgets import with_room  # noqa: E402
 from figures import complaints as contradictions, is_sanitized  # noqa: E402
 from loopback import confined  # noqa: E402
 
@@ -139,6 +140,10 @@ class Test:
         assert len(errors) == 1, f"{words}: not one error:\n{done.stderr}"
         assert says in done.stderr, f"{words}: {says!r} is not in:\n{done.stderr}"
         return done
+
+    def room(self, mib):
+        """A value for --memory: this much more than the program itself needs."""
+        return with_room(self.cairn, mib)
 
     def is_sanitized(self):
         return is_sanitized(self.cairn)

@@ -42,7 +42,7 @@ def check_reduction_is_as_strong_after_resuming(t):
 def check_tree_is_kept_while_it_fits(t):
     if t.is_sanitized():
         return  # the program itself takes more than these budgets there
-    answer = t.check(t.file("m.dve", GRID), "--memory", "18M")
+    answer = t.check(t.file("m.dve", GRID), "--memory", t.room(13))
     assert stores(answer) == ["tree"] and answer["states"]["stored"] == GRID_STATES, answer
 
 
@@ -50,9 +50,9 @@ def check_automaton_follows_when_tree_runs_short(t):
     if t.is_sanitized():
         return
     t.file("m.dve", GRID)
-    t.check("m.dve", "--memory", "9M", "--store", "tree", status=3)
+    t.check("m.dve", "--memory", t.room(4), "--store", "tree", status=3)
     for order in ["bfs", "dfs"]:
-        answer = t.check("m.dve", "--memory", "9M", "--order", order)
+        answer = t.check("m.dve", "--memory", t.room(4), "--order", order)
         assert stores(answer) == ["tree", "automaton"], (order, answer)
         assert (answer["states"]["stored"], answer["events"]) == (GRID_STATES, GRID_EVENTS), (order, answer)
 
@@ -61,7 +61,7 @@ def check_errors_are_found_after_two_migrations(t):
     if t.is_sanitized():
         return
     t.file("m.dve", GRID)
-    answer = t.check("m.dve", "--memory", "9M", "--plan", "none", "--property", "deadlock", status=1)
+    answer = t.check("m.dve", "--memory", t.room(4), "--plan", "none", "--property", "deadlock", status=1)
     assert stores(answer) == ["tree", "automaton"] and len(answer["counterexample"]["steps"]) == 75, answer
 
 
@@ -70,7 +70,7 @@ def check_nested_search_migrates_twice(t):
         return
     t.file("m.dve", GRID)
     search = ["m.dve", "--ltl", "<>[](P0.n > 3)", "--cycles", "ndfs"]
-    answer, roomy = t.check(*search, "--memory", "10M"), t.check(*search, "--store", "full")
+    answer, roomy = t.check(*search, "--memory", t.room(5)), t.check(*search, "--store", "full")
     assert stores(answer) == ["tree", "automaton"], answer
     assert answer["states"]["stored"] == roomy["states"]["stored"], (answer, roomy)
 
@@ -79,7 +79,7 @@ def check_a_copy_that_does_not_fit_loses_nothing(t):
     if t.is_sanitized():
         return
     t.file("m.dve", MIXED)
-    answer, in_tree = (t.check("m.dve", "--memory", "20M", "--store", store, status=3) for store in ["auto", "tree"])
+    answer, in_tree = (t.check("m.dve", "--memory", t.room(15), "--store", store, status=3) for store in ["auto", "tree"])
     assert stores(answer) == ["tree"] and "store automaton" in answer["reason"], answer
     assert answer["states"]["stored"] > 0.9 * in_tree["states"]["stored"], (answer, in_tree)
 
@@ -88,7 +88,7 @@ def check_equal_runs_migrate_at_the_same_states(t):
     if t.is_sanitized():
         return
     t.file("m.dve", GRID)
-    search = ["m.dve", "--memory", "11M"]
+    search = ["m.dve", "--memory", t.room(6)]
     first = migrations(t.check(*search))
     assert len(first) == 2, first
     assert migrations(t.check(*search, "--compiler", "tcc")) == first

@@ -94,8 +94,8 @@ def check_library_is_counted(t):
     t.file("m.pnml", COUNTER)
     if t.is_sanitized():
         return
-    t.run("check", "m.pml", "--memory", "6M")
-    t.error("check", "m.pnml", "--memory", "6M", status=3, says="memory budget was reached")
+    t.run("check", "m.pml", "--memory", t.room(1.3))
+    t.error("check", "m.pnml", "--memory", t.room(1.3), status=3, says="memory budget was reached")
 
 
 def count(t, text, *words):

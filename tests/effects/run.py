@@ -27,6 +27,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.dirname(os.path.dirname(HERE))
 sys.path.insert(0, os.path.dirname(HERE))
 import figures  # noqa: E402
+from budgets import with_room  # noqa: E402
 from loopback import confined  # noqa: E402
 
 RELATIONS = {"<": operator.lt, ">": operator.gt, "=": operator.eq, "!=": operator.ne,
@@ -131,8 +132,12 @@ def without_a_row(cairn, rows):
             yield option if value is None else "%s %s" % named
 
 
+ROOM = re.compile(r"\{own\+(\d+)\}")
+
+
 def ask(cairn, run):
     model, options = run
+    options = ROOM.sub(lambda found: with_room(cairn, int(found[1])), options)
     try:
         return figures.ask(cairn, [*shlex.split(options.replace("{root}", shlex.quote(ROOT))), os.path.join(ROOT, model)])
     except subprocess.TimeoutExpired as e:
@@ -147,7 +152,7 @@ def too_small(cairn, rows):
     """Rows with budgets that a program with a sanitizer cannot keep; none of another program."""
     if not figures.is_sanitized(cairn):
         return []
-    return [r for r in rows if any(int(m) < SANITIZED_LEAST for m in re.findall(r"--memory (\d+)M", r.options))]
+    return [r for r in rows if any(int(m) < SANITIZED_LEAST for m in ROOM.findall(r.options))]
 
 
 def main():
