@@ -21,6 +21,10 @@ bool phase_must_end(void) {
   return phase.is_cut;
 }
 
+void phase_cut(void) {
+  phase.is_cut = phase.is_active;
+}
+
 bool phase_end(void) {
   const bool was_cut = phase.is_cut;
   phase.is_active = phase.is_cut = false;

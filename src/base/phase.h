@@ -13,6 +13,8 @@
 void phase_begin(double grace);
 /* True if the phase must end now; it then stays true until phase_end(). Reads the clock. */
 bool phase_must_end(void);
+/* Ends the phase, if there is one, even in its grace period: part of its work was abandoned. */
+void phase_cut(void);
 /* True if a phase was under way and was told to end. */
 bool phase_end(void);
 

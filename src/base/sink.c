@@ -45,7 +45,9 @@ enum direction { IDLE, WRITES, READS };
 struct sink {
   struct budget *budget;
   enum direction direction;
-  bool failed, is_unnamed;
+  bool failed, is_unnamed, is_stopped;
+  int32_t (*stops)(void *context); /* or NULL */
+  void *context;
   int file; /* being read */
   const char *path;
   struct staged staged; /* being written */
@@ -101,7 +103,8 @@ static void begin(struct sink *sink, const char *path, enum direction direction)
   drop(sink);
   sink->path = path;
   sink->direction = direction;
-  sink->failed = sink->is_unnamed = false;
+  sink->failed = sink->is_unnamed = sink->is_stopped = false;
+  sink->stops = NULL;
   sink->why[0] = '\0';
   sink->done = 0;
   sink->serial = sink->at = sink->end = 0;
@@ -204,6 +207,11 @@ static void write_block(struct sink *sink) {
 static bool read_block(struct sink *sink) {
   struct block block;
   sink->at = sink->end = 0;
+  if (!sink->failed && sink->stops != NULL && sink->stops(sink->context)) {
+    sink->is_stopped = true;
+    fail(sink, "%.300s was not read to its end", sink->path);
+    return false;
+  }
   bool whole = read_all(sink, &block, sizeof block) == sizeof block;
   if (whole && (block.bytes > SINK_BLOCK || block.serial != sink->serial)) {
     fail_damaged(sink);
@@ -303,6 +311,15 @@ void sink_set_unnamed(struct sink *sink) {
 
 bool sink_is_unnamed(const struct sink *sink) {
   return sink->is_unnamed;
+}
+
+void sink_stop_by(struct sink *sink, int32_t (*stops)(void *context), void *context) {
+  sink->stops = stops;
+  sink->context = context;
+}
+
+bool sink_is_stopped(const struct sink *sink) {
+  return sink->is_stopped;
 }
 
 const char *sink_why(const struct sink *sink) {

@@ -54,6 +54,11 @@ bool sink_is_read(const struct sink *);
 void sink_set_unnamed(struct sink *);
 bool sink_is_unnamed(const struct sink *);
 
+/* Reading this file fails as soon as `stops`, which is called before each block, is not 0. */
+void sink_stop_by(struct sink *, int32_t (*stops)(void *context), void *context);
+/* True if that is why it failed. */
+bool sink_is_stopped(const struct sink *);
+
 /* A name of at most 15 characters between parts: written, or compared with what is there. */
 void sink_section(struct sink *, const char *name);
 

@@ -4,6 +4,7 @@
 #include "driver/judge.h"
 #include "driver/queries.h"
 #include "driver/swarm.h"
+#include "driver/threads.h"
 
 #include "base/clock.h"
 #include "base/sink.h"
@@ -22,6 +23,7 @@ static void set_options(struct attempt *a) {
   search->keep_going = options_keep_going(a->plan->o);
   search->max_errors = v[OPTION_MAX_ERRORS].number;
   search->parents = !v[OPTION_NO_PARENTS].given;
+  search->parallel.stack_bytes = threads_stack_bytes(a->variant->loaded);
   search->limit.states = v[OPTION_MAX_STATES].number;
   search->limit.depth = v[OPTION_MAX_DEPTH].number;
   const bool answers = a->plan->queries.n > 0 && a->system.product == NULL;

@@ -26,6 +26,7 @@ struct cluster_command {
   struct cluster_identity identity; /* of CLUSTER_COMPARE; the rest is of CLUSTER_PREPARE */
   uint32_t task, stage;
   struct variant_key key;
+  double seconds;               /* that are left of the time limit; 0: there is none */
   bool is_unreduced, has_cycle; /* as in job.h */
   bool resumes;                 /* the search in the checkpoint */
   bool retires_first;           /* the model as it was loaded has no main search left */

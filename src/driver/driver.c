@@ -230,7 +230,7 @@ static bool open_to_follow(struct driver *d) {
     note_spent(d);
     return false;
   }
-  d->job.deadline = 0;
+  d->job.deadline += d->job.deadline > 0 ? FOLLOW_DELAY : 0;
   if (d->plan.o->problem[0] != '\0') {
     d->outcome->reason = d->plan.o->problem;
     return false;

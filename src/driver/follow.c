@@ -1,8 +1,11 @@
 /* follow.c - obeys the commands of cluster.h. See follow.h.
  *
  * The attempt is the job's inner one, so that it shows no progress. Rank 0 watches the time.
+ * The others have a slightly later deadline, which ends the work that they do on their own.
  */
 #include "driver/follow.h"
+
+#include "base/clock.h"
 
 static void fail_as_blank(const struct job *job, struct cluster_failure *failure) {
   cluster_fail(failure, job->blank.verdict == OUTCOME_REJECTED ? 2 : 3, job->blank.reason);
@@ -24,6 +27,7 @@ static void open_attempt(struct job *job, const struct cluster_command *command,
   const struct job_request request = {.task = command->task,
                                       .stage = (enum plan_stage)command->stage,
                                       .partitions = job->plan->ranks->n};
+  job->deadline = command->seconds > 0 ? clock_now() + command->seconds + FOLLOW_DELAY : 0;
   job->is_unreduced = command->is_unreduced;
   job->checkpoint->is_resumed = !command->resumes;
   task->effort.has_cycle = command->has_cycle;
@@ -61,6 +65,8 @@ static void search(struct job *job, struct cluster_failure *failure) {
   struct ranks *ranks = job->plan->ranks;
   struct attempt *a = job->inner;
   if (cluster_agree(ranks, failure)) {
+    if (job->deadline > 0)
+      a->search.limit.seconds = search_seconds_until(job->deadline);
     search_run_once(a->system.ts, &a->search, a->variant->loaded->budget, &a->result);
     a->is_searched = true;
     attempt_agree(a, &a->result);

@@ -15,9 +15,6 @@
 
 #include "base/clock.h"
 
-/* A search that begins after the deadline still gets this long, to write its checkpoint. */
-static const double LEAST_SECONDS = 0.001;
-
 void job_open(struct job *job) {
   struct plan *plan = job->plan;
   struct loaded *l = plan->loaded;
@@ -235,6 +232,7 @@ static void prepare_ranks(struct job *job, const struct job_request *request,
                                     .has_cycle = job->task[request->task].effort.has_cycle != 0,
                                     .resumes = checkpoint_is_pending(job->checkpoint),
                                     .retires_first = job->variants.first.is_retired};
+  command.seconds = job->deadline > 0 ? search_seconds_until(job->deadline) : 0;
   if (job->plan->ranks != NULL && request->partitions > 0)
     cluster_share(job->plan->ranks, &command);
 }
@@ -257,9 +255,9 @@ static void retire_first(struct job *job) {
 /* Sets the time limit, and for an outer search the checkpoints. False after a refusal. */
 static bool set_limits(struct job *job, const struct job_request *request, struct attempt *a) {
   struct search_options *search = &a->search;
-  const double left = request->seconds > 0 ? request->seconds : job->deadline - clock_now();
+  const double end = request->seconds > 0 ? clock_now() + request->seconds : job->deadline;
   if (job->deadline > 0)
-    search->limit.seconds = left > LEAST_SECONDS ? left : LEAST_SECONDS;
+    search->limit.seconds = search_seconds_until(end);
   if (job->outer != NULL) {
     search->checkpoint = (struct search_checkpoint_options){0};
     return true;

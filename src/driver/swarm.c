@@ -34,6 +34,7 @@ struct swarm {
   struct member *member;
   _Atomic uint64_t least; /* work of a run that has ended the swarm */
   atomic_bool is_stopped; /* by the caller's progress() */
+  double began;
   pthread_t caller;
   pthread_mutex_t lock; /* around stop_compiler() */
 };
@@ -49,6 +50,7 @@ uint32_t swarm_width(const struct search_options *options, const struct budget *
   const uint64_t table = options->store.size + options->store.size / 4;
   const uint64_t fit =
       budget_left_nominal(budget) / (table > LEAST_SHARE ? table : LEAST_SHARE);
+  threads = pool_fit((struct pool_threads){threads, options->parallel.stack_bytes}, budget);
   return fit < 1 ? 1 : fit < threads ? (uint32_t)fit : threads;
 }
 
@@ -111,6 +113,8 @@ static void make_run(void *swarm, uint32_t i) {
   options.visit = m->block == NULL ? NULL : visit;
   options.context = options.visitor = m;
   options.summary = NULL;
+  if (options.limit.seconds > 0) /* it may have waited for a thread */
+    options.limit.seconds = search_seconds_until(s->began + options.limit.seconds);
   search_run_once(s->wave->ts, &options, m->share, result);
   result->budget = s->wave->budget; /* it outlives the share, and counts here as well */
   uint64_t least = atomic_load(&s->least);
@@ -173,9 +177,11 @@ void swarm_search(const struct swarm_wave *wave, struct swarm_run *run) {
   struct swarm s = {.wave = wave,
                     .run = run,
                     .least = UINT64_MAX,
+                    .began = clock_now(),
                     .caller = pthread_self(),
                     .lock = PTHREAD_MUTEX_INITIALIZER};
-  struct pool *pool = pool_open(wave->n, wave->n, wave->budget);
+  const struct pool_threads threads = {wave->n, wave->options->parallel.stack_bytes};
+  struct pool *pool = pool_open(wave->n, threads, wave->budget);
   s.member = budget_alloc(wave->budget, BUDGET_OTHER, wave->n * sizeof *s.member);
   if (pool != NULL && s.member != NULL && open_members(&s)) {
     pool_run(pool, make_run, &s, POOL_LONG);

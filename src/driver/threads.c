@@ -6,6 +6,7 @@
 #include "driver/threads.h"
 
 #include "base/machine.h"
+#include "base/thread.h"
 
 #include <stdlib.h>
 
@@ -85,4 +86,26 @@ uint32_t threads_partitions(struct plan *p, const struct plan_task *task) {
   if (breaks_more(p, task, true))
     return 0;
   return t->is_automatic && p->search.engine != NULL && t->n < OWCTY_LEAST_WORKERS ? 0 : t->n;
+}
+
+/* The states inside an atomic sequence lie on the stack (native/emit/common/frames.c): at most
+ * 4,098 rows, in 1 MiB or else 66 rows, and a descriptor for each. */
+static uint64_t sequence_bytes(uint64_t stride) {
+  const uint64_t short_rows = 4098 * stride, long_rows = (1 << 20) + 66 * stride;
+  return (short_rows < long_rows ? short_rows : long_rows) + (192 << 10);
+}
+
+/* libtcc gives each temporary a stack slot of its own, which is far smaller than the expression
+ * nodes that it stems from. Users' C code and the search for predecessors have no known bound.
+ */
+size_t threads_stack_bytes(const struct loaded *l) {
+  uint64_t bytes = THREAD_STACK_SMALL;
+  if (loaded_net(l) != NULL)
+    return THREAD_STACK_SMALL;
+  if (l->model == NULL || l->how.backward)
+    return THREAD_STACK_MAIN;
+  bytes += budget_used(l->budget, BUDGET_MODEL) / 8;
+  if (l->model->has_instances)
+    bytes += sequence_bytes(ts_stride(l->ts->shape));
+  return bytes < THREAD_STACK_MAIN ? (bytes | 0xFFFF) + 1 : THREAD_STACK_MAIN;
 }

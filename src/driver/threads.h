@@ -10,5 +10,7 @@ void threads_choose(struct plan *);
 uint32_t threads_partitions(struct plan *, const struct plan_task *);
 /* True if the task's methods and the model allow a parallel search. Calls plan_begin(). */
 bool threads_are_allowed(struct plan *, const struct plan_task *);
+/* The stack that a thread needs to search this model. */
+size_t threads_stack_bytes(const struct loaded *);
 
 #endif

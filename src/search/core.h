@@ -96,6 +96,7 @@ struct worker_clock {
   double next_checkpoint;
   enum search_limit ending; /* this limit ends the search as soon as it was saved, */
   double ends_by;           /* or, if its order does not rest, at this time */
+  double overdue_at;        /* when worker_is_overdue() turns true; 0: no limit is reached */
   bool is_saved;            /* for tests: once is enough */
 };
 
@@ -142,7 +143,7 @@ void search_begin(struct search *, struct worker *, const struct ts *,
 /* Opens all parts, and loads them if the search is resumed. False if the budget is exhausted or
  * the file was refused. */
 bool search_open_parts(struct search *);
-/* That has failed: ends the search, and drops what was read by half. */
+/* That has failed or met a limit: ends the search, and drops what was read by half. */
 void search_give_up(struct search *);
 /* The search has ended: completes figures and trail, and judges. */
 void search_conclude(struct search *);
@@ -253,10 +254,15 @@ void worker_begin_clock(struct worker *);
 void worker_check_limits(struct worker *);
 /* Between two expansions: gives the caller a pause. */
 void worker_pause(struct worker *);
+/* SEARCH_TIME, SEARCH_INTERRUPTED after a signal, or SEARCH_NO_LIMIT. It ends nothing. */
+enum search_limit search_reached_limit(const struct search *);
 /* A call of the model's own code lasts: whether it is to be ended. */
 bool worker_asks_to_stop(void *worker);
 /* The tick of a batch, called within events of many steps. */
 int32_t worker_tick(void *worker);
+/* For optional work, such as sampling states or shortening a trail: true from shortly after the
+ * time limit or a signal. It does not end the search, and can be the tick of a batch. */
+int32_t worker_is_overdue(void *worker);
 /* Brings all figures of the result up to date. */
 void search_report(struct search *);
 

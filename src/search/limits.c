@@ -11,6 +11,15 @@
 enum { FIRST_STEP = 64, LEAST_STEP = 1, MOST_STEP = 1 << 14 };
 static const double PATIENCE_SECONDS = 2, PROGRESS_SECONDS = 0.1, LONG_SECONDS = 0.02,
                     SHORT_SECONDS = 0.002;
+/* Optional work goes on for this long after a limit, so that short work repeats exactly. */
+static const double GRACE_SECONDS = 0.25;
+/* A search that begins after its deadline still gets this long, to write its checkpoint. */
+static const double LEAST_SECONDS = 0.001;
+
+double search_seconds_until(double deadline) {
+  const double left = deadline - clock_now();
+  return left > LEAST_SECONDS ? left : LEAST_SECONDS;
+}
 
 void worker_begin_clock(struct worker *w) {
   const struct search_options *options = w->search->options;
@@ -71,9 +80,9 @@ void worker_check_limits(struct worker *w) {
   struct worker_clock *clock = &w->clock;
   double now = clock_now(), passed = now - clock->checked;
   clock->checked = now;
-  if (passed > LONG_SECONDS && clock->step > LEAST_STEP)
-    clock->step /= 2;
-  else if (passed < SHORT_SECONDS && clock->step < MOST_STEP)
+  if (passed > LONG_SECONDS)
+    clock->step = LEAST_STEP + (uint64_t)((double)clock->step * LONG_SECONDS / passed / 2);
+  else if (passed < SHORT_SECONDS && 2 * clock->step <= MOST_STEP)
     clock->step *= 2;
   clock->next = clock->work + clock->step;
   if (tree_is_revisited(w))
@@ -103,14 +112,20 @@ void worker_pause(struct worker *w) {
   w->clock.checked += passed;
 }
 
+enum search_limit search_reached_limit(const struct search *s) {
+  const double seconds = s->options->limit.seconds;
+  if (seconds > 0 && clock_now() - s->began >= seconds)
+    return SEARCH_TIME;
+  return clock_stop_requested() ? SEARCH_INTERRUPTED : SEARCH_NO_LIMIT;
+}
+
 /* From within a signal handler: nothing but plain numbers. */
 bool worker_asks_to_stop(void *worker) {
   struct worker *w = worker;
-  const double now = clock_now(), seconds = w->search->options->limit.seconds;
-  const bool is_late = seconds > 0 && now - w->search->began >= seconds;
-  if (!is_late && !clock_stop_requested())
+  const enum search_limit limit = search_reached_limit(w->search);
+  if (limit == SEARCH_NO_LIMIT)
     return false;
-  end(w, is_late ? SEARCH_TIME : SEARCH_INTERRUPTED, now);
+  end(w, limit, clock_now());
   w->is_cut = w->search->stop;
   return w->is_cut;
 }
@@ -119,4 +134,12 @@ int32_t worker_tick(void *worker) {
   struct worker *w = worker;
   worker_check_limits(w);
   return w->search->stop;
+}
+
+int32_t worker_is_overdue(void *worker) {
+  struct worker *w = worker;
+  struct worker_clock *clock = &w->clock;
+  if (clock->overdue_at == 0 && search_reached_limit(w->search) != SEARCH_NO_LIMIT)
+    clock->overdue_at = clock_now() + GRACE_SECONDS;
+  return clock->overdue_at > 0 && clock_now() >= clock->overdue_at;
 }

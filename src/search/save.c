@@ -73,6 +73,8 @@ bool search_pass_head(struct search *s, struct sink *sink) {
   uint8_t parts = (tree_is_made(s) ? SAVED_TREE : 0) | (s->store_has_marks ? SAVED_MARKS : 0);
   if (s->halves != NULL && (s->halves->is_fixed || (s->store_kind->has & STORE_PAIRS)))
     parts |= SAVED_HALVES;
+  if (sink_is_read(sink))
+    sink_stop_by(sink, worker_is_overdue, s->worker);
   sink_section(sink, "search");
   pass_store_kind(&s->store_kind, sink);
   sink_pass(sink, &config->parameter, sizeof config->parameter);

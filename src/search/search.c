@@ -204,7 +204,11 @@ void search_give_up(struct search *s) {
   const struct sink *resume = s->options->checkpoint.resume;
   if (resume != NULL)
     drop_loaded(s);
-  search_limit(s, resume != NULL && !sink_is_fine(resume) ? SEARCH_UNREADABLE : SEARCH_MEMORY);
+  const enum search_limit reached = search_reached_limit(s);
+  if (resume != NULL && !sink_is_fine(resume) && !sink_is_stopped(resume))
+    search_limit(s, SEARCH_UNREADABLE);
+  else
+    search_limit(s, reached != SEARCH_NO_LIMIT ? reached : SEARCH_MEMORY);
 }
 
 void search_begin(struct search *s, struct worker *w, const struct ts *ts,

@@ -127,6 +127,9 @@ struct search_limit_options { /* 0: no limit */
   double seconds;
 };
 
+/* The value of `seconds` for a search that begins now and ends at this clock_now(). Never 0. */
+double search_seconds_until(double deadline);
+
 struct search;
 struct sink;
 
@@ -202,6 +205,7 @@ struct ranks;
 struct search_parallel_options {
   uint32_t partitions; /* 0: the search is sequential */
   uint32_t threads;    /* that run them; 0 or 1: the caller's alone */
+  size_t stack_bytes;  /* of each further thread, also of a swarm; 0: a small default */
   struct ranks *ranks; /* or NULL. Each rank makes the same search, with one partition */
   uint32_t box_bytes;  /* for tests: of the buffer between two partitions; 0: chosen */
 };

@@ -94,10 +94,14 @@ static uint32_t count_on_host(void) {
 }
 
 static struct ranks *open_world(void) {
-  int level = 0, me = 0, n = 1;
+  int level = MPI_THREAD_SINGLE, me = 0, n = 1;
   /* Without a launcher, Open MPI would start a daemon for processes that we never spawn. */
   setenv("OMPI_MCA_ess_singleton_isolated", "1", 0);
   MPI_Init_thread(NULL, NULL, MPI_THREAD_FUNNELED, &level); /* the compiler has a thread */
+  if (level < MPI_THREAD_FUNNELED) {
+    MPI_Finalize();
+    return NULL;
+  }
   MPI_Comm_rank(MPI_COMM_WORLD, &me);
   MPI_Comm_size(MPI_COMM_WORLD, &n);
   struct world *w = malloc(sizeof *w + 2 * (size_t)n * sizeof(MPI_Request));

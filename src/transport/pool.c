@@ -8,15 +8,11 @@
 
 #include "base/clock.h"
 #include "base/machine.h"
+#include "base/thread.h"
 
-#include <pthread.h>
-#include <signal.h>
 #include <stdatomic.h>
 
-enum {
-  POOL_STACK = 8 << 20,  /* bytes of address space, as a main thread has */
-  POOL_TOUCHED = 1 << 18 /* of these, what the budget counts */
-};
+enum { STACKS_PART = 4 }; /* all stacks take at most this fraction of the free budget */
 
 static const double SPIN_SECONDS = 200e-6;
 /* Less work than this is not worth sharing with threads that spin, or that sleep. */
@@ -33,6 +29,7 @@ struct slot {               /* job i and thread i */
 struct pool {
   struct budget *budget;
   uint32_t jobs, threads, started;
+  size_t stack_bytes;
   bool has_started, spins;
   double unit_seconds; /* per unit of work, in the last turn */
   pool_job *job;
@@ -49,9 +46,18 @@ static size_t pool_bytes(uint32_t jobs) {
   return sizeof(struct pool) + jobs * sizeof(struct slot);
 }
 
-struct pool *pool_open(uint32_t jobs, uint32_t threads, struct budget *budget) {
-  threads = threads < 1 ? 1 : threads < jobs ? threads : jobs;
-  const uint64_t stacks = (uint64_t)(threads - 1) * POOL_TOUCHED;
+static size_t stack_of(struct pool_threads threads) {
+  return threads.stack_bytes > 0 ? threads.stack_bytes : THREAD_STACK_SMALL;
+}
+
+uint32_t pool_fit(struct pool_threads threads, const struct budget *budget) {
+  const uint64_t fit = 1 + budget_left_nominal(budget) / STACKS_PART / stack_of(threads);
+  return threads.n < 1 ? 1 : threads.n < fit ? threads.n : (uint32_t)fit;
+}
+
+struct pool *pool_open(uint32_t jobs, struct pool_threads wanted, struct budget *budget) {
+  const uint32_t fit = pool_fit(wanted, budget), threads = fit < jobs ? fit : jobs;
+  const uint64_t stacks = (uint64_t)(threads - 1) * stack_of(wanted);
   if (!budget_claim(budget, BUDGET_OTHER, stacks))
     return NULL;
   struct pool *pool = budget_alloc(budget, BUDGET_OTHER, pool_bytes(jobs));
@@ -62,11 +68,16 @@ struct pool *pool_open(uint32_t jobs, uint32_t threads, struct budget *budget) {
   pool->budget = budget;
   pool->jobs = jobs;
   pool->threads = threads;
+  pool->stack_bytes = stack_of(wanted);
   pool->spins = threads > 1 && threads <= machine_cpus("");
   pthread_mutex_init(&pool->lock, NULL);
   pthread_cond_init(&pool->begun, NULL);
   pthread_cond_init(&pool->ended, NULL);
   return pool;
+}
+
+uint32_t pool_size(const struct pool *pool) {
+  return pool->threads;
 }
 
 static void wake(struct pool *pool, pthread_cond_t *waiting) {
@@ -85,7 +96,7 @@ void pool_close(struct pool *pool) {
   pthread_cond_destroy(&pool->begun);
   pthread_cond_destroy(&pool->ended);
   pthread_mutex_destroy(&pool->lock);
-  budget_return(pool->budget, BUDGET_OTHER, (uint64_t)(pool->threads - 1) * POOL_TOUCHED);
+  budget_return(pool->budget, BUDGET_OTHER, (uint64_t)(pool->threads - 1) * pool->stack_bytes);
   budget_free(pool->budget, BUDGET_OTHER, pool, pool_bytes(pool->jobs));
 }
 
@@ -129,27 +140,14 @@ static void *serve(void *argument) {
   return NULL;
 }
 
-/* Signals that ask the process to stop stay with the caller's thread. */
 static void start_threads(struct pool *pool) {
-  pthread_attr_t attributes;
-  sigset_t blocked, before;
   pool->has_started = true;
-  if (pthread_attr_init(&attributes) != 0)
-    return;
-  pthread_attr_setstacksize(&attributes, POOL_STACK);
-  sigemptyset(&blocked);
-  sigaddset(&blocked, SIGINT);
-  sigaddset(&blocked, SIGTERM);
-  sigaddset(&blocked, SIGHUP);
-  pthread_sigmask(SIG_BLOCK, &blocked, &before);
   for (; pool->started + 1 < pool->threads; pool->started++) {
     struct slot *slot = &pool->slot[pool->started + 1];
     slot->pool = pool;
-    if (pthread_create(&slot->thread, &attributes, serve, slot) != 0)
+    if (!thread_start(&slot->thread, pool->stack_bytes, THREAD_OWN_SIGNALS, serve, slot))
       break;
   }
-  pthread_sigmask(SIG_SETMASK, &before, NULL);
-  pthread_attr_destroy(&attributes);
 }
 
 /* Returns the sum of the jobs' times. */

@@ -8,10 +8,19 @@ typedef void pool_job(void *context, uint32_t i);
 
 struct pool;
 
-/* For `jobs` jobs at a time on at most `threads` threads, the caller's included. Threads start
- * when they are first needed; if the system refuses some, the others do the work. NULL if the
- * budget is exhausted. */
-struct pool *pool_open(uint32_t jobs, uint32_t threads, struct budget *);
+struct pool_threads {
+  uint32_t n;         /* the caller's included */
+  size_t stack_bytes; /* of each other one; 0: THREAD_STACK_SMALL */
+};
+
+/* How many of these threads the budget has stacks for: at least the caller's. */
+uint32_t pool_fit(struct pool_threads, const struct budget *);
+
+/* For `jobs` jobs at a time on the threads that fit, whose whole stacks are charged to the
+ * budget. Threads start when they are first needed; if the system refuses some, the others do
+ * the work. NULL if the budget is exhausted. */
+struct pool *pool_open(uint32_t jobs, struct pool_threads, struct budget *);
+uint32_t pool_size(const struct pool *);
 void pool_close(struct pool *);
 
 /* Calls job(context, i) for each job, and returns when all are done. `work` is their total size

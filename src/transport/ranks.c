@@ -23,6 +23,16 @@ static bool find_module(char *path, size_t size) {
   return false;
 }
 
+static struct ranks *start(const struct ranks_module *module, char *why, size_t size) {
+  struct ranks *ranks = module->open();
+  if (ranks == NULL)
+    snprintf(
+        why, size,
+        "--mpi needs the thread level MPI_THREAD_FUNNELED, which this MPI library does not "
+        "grant: use one that was built with thread support");
+  return ranks;
+}
+
 struct ranks *ranks_open(char *why, size_t size) {
   char path[PATH_MAX + 32];
   if (!find_module(path, sizeof path)) {
@@ -41,6 +51,6 @@ struct ranks *ranks_open(char *why, size_t size) {
     snprintf(why, size, "%.300s belongs to another version of Cairn: install Cairn again",
              path);
   else
-    return module->open();
+    return start(module, why, size);
   return NULL;
 }

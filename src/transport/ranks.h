@@ -31,7 +31,7 @@ enum { RANKS_ABI = 1 }; /* changes with either struct */
 
 struct ranks_module { /* exported by the module as `cairn_ranks` */
   uint32_t abi;
-  struct ranks *(*open)(void);
+  struct ranks *(*open)(void); /* NULL if MPI allows no further threads in the process */
 };
 
 /* Loads and starts MPI, once in a process. NULL: `why` says what to install. */

@@ -8,8 +8,8 @@
 
 enum { LINE = 128, RECEIVED = 2 };
 
-bool transport_open(struct transport *t, uint32_t n, uint32_t threads, struct ranks *ranks,
-                    struct budget *budget) {
+bool transport_open(struct transport *t, uint32_t n, struct pool_threads threads,
+                    struct ranks *ranks, struct budget *budget) {
   *t = (struct transport){.n = n, .n_local = n, .ranks = ranks, .budget = budget};
   if (ranks != NULL) {
     t->first = ranks->me;

@@ -33,7 +33,7 @@ struct transport {
 
 /* With `ranks` there is one partition in each, and `n` is their number. False if the budget is
  * exhausted; transport_merge() and transport_close() work even then. */
-bool transport_open(struct transport *, uint32_t n, uint32_t threads, struct ranks *,
+bool transport_open(struct transport *, uint32_t n, struct pool_threads, struct ranks *,
                     struct budget *);
 /* Makes empty boxes. `room` must be the same in all ranks. False if the budget is exhausted. */
 bool transport_make_boxes(struct transport *, size_t room);

@@ -4,6 +4,7 @@
     limits.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
 """
 
+import contextlib
 import json
 import os
 import re
@@ -11,9 +12,11 @@ import shutil
 import signal
 import subprocess
 import sys
+import time
 
 from harness import ENDLESS, MIXED, ROUND, main
 from readiness import Progress, catches, is_blocked, wait_until
+from threads import C_MODEL
 
 
 def check_time_limit(t):
@@ -57,6 +60,42 @@ def check_interruption_within_an_event(t):
     assert process.returncode == 3 and out.startswith("inconclusive: "), out
 
 
+def check_time_limit_while_a_store_samples_states(t):
+    """Each event takes billions of steps, so a sample of thousands of states would never be complete."""
+    t.file("m.pml", """int n; active proctype p() { int x;
+        do :: d_step { do :: x < 2000000000 -> x++ :: else -> break od; x = 0; n++ } od }""")
+    for words in [["--store", "tree"], ["--store", "collapse"], ["--threads", "4"],
+                  ["--threads", "2", "--store", "full", "--forget", "cache"]]:
+        answer = t.check("--time", "0.1", "--compiler", "tcc", *words, "m.pml", status=3)
+        assert "time limit" in answer["limit"] and answer["states"]["visited"] == 0, (words, answer)
+
+
+def check_time_limit_while_a_counterexample_is_shortened(t):
+    """The first event closes a cycle far from the start. Shortening it meets the states with long events, too."""
+    t.file("m.pml", """byte n; int k;
+        active proctype p() { int x;
+          do :: n < 50 && k == 0 -> n++ :: n == 50 -> skip
+             :: n == 1 -> do :: d_step { k++; do :: x < 2000000000 -> x++ :: else -> break od; x = 0 } od
+          od }""")
+    answer = t.check("--time", "1", "--plan", "none", "--compiler", "tcc", "--ltl", "[]<>(n < 50)", "m.pml", status=1)
+    assert answer["error"]["kind"] == "acceptance-cycle", answer
+
+
+def check_time_limit_while_a_checkpoint_is_read(t):
+    """The file comes through a pipe, so slowly that its end would take minutes."""
+    t.file("m.dve", ENDLESS)
+    t.run("check", "m.dve", "--store", "bitstate:3,64M", "--checkpoint", "c", "--time", "0.01", status=3)
+    os.mkfifo(t.folder / "pipe")
+    process = t.start("check", "m.dve", "--resume", "pipe", "--time", "0.01", text=True)
+    with open(t.folder / "c", "rb") as file, contextlib.suppress(BrokenPipeError), open(t.folder / "pipe", "wb") as pipe:
+        while block := file.read(1 << 16):
+            pipe.write(block)
+            time.sleep(0.1)
+        raise AssertionError("the whole file was read")
+    out, err = process.communicate(timeout=60)
+    assert process.returncode == 3 and "time limit" in out and "--resume pipe" in err, (out, err)
+
+
 def share_of_the_first_search(answer, limit):
     """Of the time that loading the model left."""
     return answer["first_pass"]["seconds"] / (limit - answer["seconds"]["parse"] - answer["seconds"]["compile"])
@@ -79,9 +118,9 @@ def check_a_first_search_has_all_the_time_before_a_checkpoint(t):
 
 def check_memory_limit(t):
     t.file("m.dve", MIXED)
-    answer = t.check("--memory", "40M" if t.is_sanitized() else "20M", "m.dve", status=3)  # a sanitizer takes over 20M itself
+    answer = t.check("--memory", t.room(15), "m.dve", status=3)
     assert answer["verdict"] == "inconclusive" and answer["guarantee"] == "partial" and "memory" in answer["limit"], answer
-    for size in ["1M", "2M", "3M", "5M", "7M", "9M", "12M"]:
+    for size in ["1M", "2M", *(t.room(mib) for mib in (-2, 0, 2, 4, 7))]:
         done = t.run("check", "--memory", size, "m.dve", status=None)
         small = "is too small: the program itself needs" in done.stderr
         assert done.returncode == 3 and "verified" not in done.stdout, done
@@ -98,7 +137,7 @@ def check_pseudo_root_caches_breadth_first_when_memory_is_short(t):
     t.file("m.dve", """int x, y, z; process P { state s; init s; trans
         s -> s { guard y == 0 && x < 20000; effect x = x + 1; }, s -> s { guard y < 100; effect y = y + 1; },
         s -> s { guard z == 1; effect z = 0; }, s -> s { guard x * y == 20011; effect z = 1; }; } system async;""")
-    got = t.check("--forget", "pseudo-root", "--memory", "24M", "--compiler", "tcc", "m.dve")["states"]
+    got = t.check("--forget", "pseudo-root", "--memory", t.room(19), "--compiler", "tcc", "m.dve")["states"]
     assert got["visited"] == 20001 * 101 > got["peak_stored"], got
 
 
@@ -110,7 +149,7 @@ def check_comback_gives_the_memory_of_its_cache_to_the_tree(t):
         s -> s { guard x < 999; effect x = x + 1; }, s -> s { guard y < 499; effect y = y + 1; },
         s -> s { guard x + y == 1498 && n < 18; effect ballast[n] = ballast[n] + 200, n = n + 1; },
         s -> s { guard x + y == 1498 && n < 18; effect bit[n] = bit[n] + 200, n = n + 1; }; } system async;""")
-    words = ["--forget", "cache:age", "--memory", "36M", "--compiler", "tcc", "--no-deadlock", "m.dve"]
+    words = ["--forget", "cache:age", "--memory", t.room(31), "--compiler", "tcc", "--no-deadlock", "m.dve"]
     t.check("--store", "full", *words, status=3)
     got = t.check("--store", "comback", *words)["states"]
     assert got["visited"] >= 1000 * 500 + 2 ** 19 - 2 and got["peak_tree"] >= 2 ** 19 - 2 and got["forgotten"] > 500000, got
@@ -128,7 +167,7 @@ def check_a_want_of_memory_comes_with_advice(t):
                           (["--forget", "cache"], "more --memory\n"),
                           (["--order", "dfs", "--store", "full"], "--forget cache, more --memory, "),
                           (["--ltl", "[]<>P0.n<250", "--store", "full"], "more --memory\n"), ([], "--forget cache, ")]:
-        done = t.run("check", "--memory", "9M", *words, "--json", "a.json", "m.dve", status=3)
+        done = t.run("check", "--memory", t.room(4), *words, "--json", "a.json", "m.dve", status=3)
         answer = json.loads((t.folder / "a.json").read_text())
         estimates = {e["store"]: e for e in answer["store_estimates"]}
         assert set(estimates) >= {"full", "tree", "collapse", "automaton", "comback"}, (words, estimates)
@@ -148,11 +187,11 @@ def check_a_want_of_memory_comes_with_advice(t):
         at = [advice.index(s + " (") for s in smaller]
         assert at == sorted(at), (words, advice)
     for words in [["--cycles", "scc"], ["--cycles", "owcty", "--order", "bfs"]]:  # nothing that would be refused
-        said = t.run("check", "--memory", "12M", "--ltl", "[]<>P0.n<250", "--store", "full", *words, "m.dve", status=3).stdout
+        said = t.run("check", "--memory", t.room(7), "--ltl", "[]<>P0.n<250", "--store", "full", *words, "m.dve", status=3).stdout
         for store in re.findall(r"(\w+) \((?:about )?[0-9.]+", said[said.index("advice  "):]):
             t.run("check", "--ltl", "[]<>P0.n<250", "--store", store, *words, "--max-states", "10", "m.dve", status=3)
         assert "automaton" not in said[said.index("advice  "):], said
-    said = t.run("check", "--memory", "40M", "--max-states", "100", "m.dve", status=3).stdout
+    said = t.run("check", "--memory", t.room(35), "--max-states", "100", "m.dve", status=3).stdout
     assert "advice      try --reduce auto;\n            or a larger --max-states\n" in said, said
 
 
@@ -171,15 +210,15 @@ def check_the_budget_counts_the_program_itself(t):
         return  # the sanitizer's own memory is no part of the promise
     t.file("m.dve", MIXED)
     t.file("e.dve", ENDLESS)
-    least = next(n for n in range(1, 99) if "raised to" not in t.run("info", "--memory", f"{n}M", "m.dve").stderr)
-    assert least <= 6, least
-    for extra in [0, 1, 4]:
+    assert "raised to" in t.run("info", "--memory", t.room(0.7), "m.dve").stderr
+    assert "raised to" not in t.run("info", "--memory", t.room(1.3), "m.dve").stderr
+    for room in [1.3, 2, 5]:
         for words in [["m.dve", "--order", "bfs"], ["m.dve", "--order", "dfs"], ["m.dve", "--store", "tree"],
                       ["m.dve", "--store", "automaton"], ["e.dve", "--time", "0.3"],
                       ["m.dve", "--forget", "cache", "--max-visits", "0", "--time", "0.3"]]:
-            answer = t.check("--memory", f"{least + extra}M", *words, status=3)
+            answer = t.check("--memory", t.room(room), *words, status=3)
             share = answer["memory"]["peak_resident"] / answer["memory"]["budget"]
-            assert share <= 1.05, (least + extra, words, share)
+            assert share <= 1.05, (room, words, share)
 
 
 def check_interrupt(t):
@@ -197,18 +236,39 @@ def check_interrupt(t):
         (t.folder / "out.json").unlink()
 
 
-def check_interrupted_compiler(t):
-    t.file("m.dve", ENDLESS)
+def endless_compiler(t):
     bin = t.folder / "bin"
     bin.mkdir()
     (bin / "cc").write_text(f"#!/bin/sh\n: > {bin}/started\nexec sleep 1000\n")
     (bin / "cc").chmod(0o755)
     t.environment["PATH"] = f"{bin}:{t.environment['PATH']}"
-    process = t.start("check", "--compiler", "cc", "m.dve")
-    wait_until(process, (bin / "started").exists)
-    process.send_signal(signal.SIGTERM)
-    out, _ = process.communicate(timeout=25)
-    assert process.returncode == 3 and out.startswith(b"inconclusive: "), (process.returncode, out)
+    t.environment.pop("CC", None)
+    return bin
+
+
+def check_time_limit_while_compiling(t):
+    endless_compiler(t)
+    t.file("m.dve", ENDLESS)
+    t.file("m.pml", "byte x; active proctype P() { c_code { now.x++; } }\n")
+    t.file("m.c", C_MODEL)
+    # These macros expand to 2 ** 60 empty pieces.
+    macros = "#define M0\n" + "".join(f"#define M{i + 1} M{i} M{i}\n" for i in range(60))
+    t.file("macros.c", macros + "M60\n" + C_MODEL)
+    for words in [["m.dve"], ["m.dve", "--compiler", "cc"], ["m.pml", "--allow-c"], ["m.c", "-D", "FLAGS=0"],
+                  ["macros.c", "-D", "FLAGS=0", "--compiler", "tcc"]]:
+        done = t.run("check", *words, "--time", "2.5" if words == ["m.dve"] else "0.1", status=3)
+        assert done.stdout.startswith("inconclusive: the time limit was reached"), (words, done)
+
+
+def check_interrupted_compiler(t):
+    started = endless_compiler(t) / "started"
+    for model in [t.file("m.dve", ENDLESS), t.file("m.c", C_MODEL)]:
+        process = t.start("check", "--compiler", "cc", model)
+        wait_until(process, started.exists)
+        process.send_signal(signal.SIGTERM)
+        out, _ = process.communicate(timeout=25)
+        assert process.returncode == 3 and out.startswith(b"inconclusive: "), (process.returncode, out)
+        started.unlink()
 
 
 def check_interrupted_reading(t):

@@ -8,6 +8,7 @@ import json
 import lzma
 import shutil
 import signal
+import subprocess
 import sys
 from pathlib import Path
 
@@ -148,14 +149,34 @@ def check_a_stored_set_resumes(t):
     assert (answer["states"]["stored"], answer["events"], answer["verdict"]) == (1001, 3003, "verified"), answer
 
 
+def check_the_thread_level_is_checked(t):
+    t.file("single.c", """#define _GNU_SOURCE
+        #include <dlfcn.h>
+        int MPI_Init_thread(int *n, char ***words, int wanted, int *granted) {
+          int (*real)(int *, char ***, int, int *) = dlsym(RTLD_DEFAULT, "PMPI_Init_thread");
+          return real(n, words, 0, granted);
+        }""")
+    subprocess.run(["cc", "-shared", "-fPIC", "single.c", "-o", "single.so"], cwd=t.folder, check=True)
+    t.environment.update(LD_PRELOAD=str(t.folder / "single.so"), ASAN_OPTIONS="verify_asan_link_order=0:detect_leaks=0")
+    t.error("check", t.file("m.dve", GRID), "--mpi", says="MPI_THREAD_FUNNELED")
+
+
+def check_other_ranks_keep_the_time_limit(t):
+    """Every rank samples states for its store, and these events never end."""
+    t.file("m.pml", """int n; active proctype p() { int x;
+        do :: d_step { do :: x < 2000000000 -> x++ :: else -> break od; x = 0; n++ } od }""")
+    answer = check(t, 2, "m.pml", "--store", "tree", "--compiler", "tcc", "--time", "0.5", status=3)
+    assert "time limit" in answer["limit"], answer
+
+
 def check_memory(t):
     if t.is_sanitized():
         print("skipped: a sanitizer's own memory exceeds these budgets")
         return
     words = [t.file("m.dve", MIXED), "--store", "full", "--json", "-", "--memory"]
-    for first, second in [("1G", "40M"), ("40M", "1G")]:
+    for first, second in [("1G", t.room(35)), (t.room(35), "1G")]:
         assert "memory" in answer_of(start(t, [1, *words, first], [1, *words, second]), 3)["limit"]
-    words = [t.file("wide.dve", WIDE), "--store", "full", "--memory", "44M"]
+    words = [t.file("wide.dve", WIDE), "--store", "full", "--memory", t.room(39)]
     assert "memory" in check(t, 1, *words, status=3)["limit"]
     answer = check(t, 4, *words)
     assert (answer["verdict"], answer["states"]["stored"]) == ("verified", 100 ** 3), answer

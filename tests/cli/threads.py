@@ -167,7 +167,7 @@ def check_resume_after_a_migration_for_lack_of_memory(t):
         f"{{ effect n = (n + 1) % 22, pad[{i}] = n, pad[{39 - i}] = n / 3; }}; }}\n"
         for i in range(4)) + "system async;\n")
     for threads in [] if t.is_sanitized() else ["1", "3"]:  # a sanitizer alone needs more memory
-        before = t.check("m.dve", "--threads", threads, "--memory", "16M", "--checkpoint", "c" + threads + ",0.01",
+        before = t.check("m.dve", "--threads", threads, "--memory", t.room(11), "--checkpoint", "c" + threads + ",0.01",
                          "--max-visits", "220000", "--compiler", "tcc", status=3)
         assert before["store_in_use"] == "tree", before["moves"]
         assert t.check("m.dve", "--resume", "c" + threads, "--memory", "1G")["states"]["stored"] == 22 ** 4
@@ -254,6 +254,56 @@ def check_models_in_c(t):
     t.file("m.pml", "byte x; active proctype P() { do :: c_code { now.x++; } od }\n")
     t.error("check", "m.pml", "--allow-c", "--threads", "2", says="embedded C")
     assert t.check("m.pml", "--allow-c", *PLANNED)["parallel"] is None
+
+
+# ---- stacks -------------------------------------------------------------------------------
+
+
+def check_stacks_hold_the_longest_atomic_sequences(t):
+    """The states inside a sequence are kept on the stack, and each choice keeps one more."""
+    for pad in [1, 240, 15000, 60000]:
+        t.file("m.pml", f"""byte pad[{pad}], a, b, i;
+            active proctype P() {{ end: do :: atomic {{ do :: i < 50 -> i++ :: i < 50 && a == 99 :: i == 50 -> break od;
+                                                        i = 0; a = (a + 1) % 8; pad[0] = a }} od }}
+            active proctype Q() {{ end: do :: b = (b + 1) % 8 od }}
+            ltl p {{ [] (a + pad[0] < 16) }}""")
+        for compiler in ["tcc", "cc"]:
+            answer = t.check("m.pml", "--plan", "none", "--store", "compact", "--runs", "3", "--threads", "3",
+                             "--compiler", compiler, status=3)
+            assert [run["stored"] for run in answer["estimate"]["runs"]] == [64] * 3, (pad, answer)
+
+
+def check_stacks_hold_large_functions(t):
+    """libtcc gives each of these divisions its own stack slots: more than half a MiB."""
+    effects = ", ".join("y = " + " + ".join(["x / y"] * 100) + " + 1" for _ in range(600))
+    t.file("m.dve", f"byte x, y = 1; process P {{ state s; init s; trans s -> s {{ effect {effects}; }}; }}\n" + GRID)
+    answer = t.check("m.dve", "--store", "compact", "--runs", "3", "--threads", "3", "--compiler", "tcc", status=3)
+    assert [run["stored"] for run in answer["estimate"]["runs"]] == [1001] * 3, answer
+
+
+def check_c_models_have_the_stack_of_a_main_thread(t):
+    deep = "volatile char deep[6 << 20]; for (int i = sizeof deep - 1; i >= 0; i -= 4096) deep[i] = 1;\n"
+    t.file("m.c", C_MODEL.replace("  cairn_next(out, 0, right);", deep + "  cairn_next(out, 0, right);"))
+    words = ["m.c", "-D", "FLAGS=CAIRN_THREAD_SAFE", "--threads", "4"]
+    answer = t.check(*words, "--memory", "1G")
+    assert (answer["states"]["stored"], answer["parallel"]["threads"]) == (900, 4), answer
+    if not t.is_sanitized():
+        answer = t.check(*words, "--compiler", "tcc", "--memory", t.room(45))
+        assert (answer["states"]["stored"], partitions(answer), answer["parallel"]["threads"]) == (900, 4, 2), answer
+
+
+def check_stacks_reserve_what_they_are_charged(t):
+    """Sixteen stacks of 8 MiB would not fit into this budget."""
+    if t.is_sanitized():
+        return
+    t.file("m.dve", ENDLESS)
+    process = t.start("check", "m.dve", "--store", "bitstate:3,1M", "--runs", "1000", "--threads", "16",
+                      "--compiler", "tcc", "--memory", t.room(100))
+    wait_until(process, lambda: len(os.listdir(f"/proc/{process.pid}/task")) == 16)
+    maps = [line.split() for line in Path(f"/proc/{process.pid}/maps").read_text().splitlines()]
+    sizes = [int(m[0].split("-")[1], 16) - int(m[0].split("-")[0], 16) for m in maps]
+    stacks = [sizes[i + 1] for i, m in enumerate(maps) if m[1] == "---p" and len(m) == 5 and sizes[i] <= 65536]
+    assert len(stacks) >= 15 and sorted(stacks)[7] < 1 << 20, stacks
 
 
 # ---- swarms -------------------------------------------------------------------------------

@@ -7,9 +7,7 @@
 
 #include "base/phase.h"
 
-#include <pthread.h>
 #include <semaphore.h>
-#include <signal.h>
 #include <stdlib.h>
 #include <time.h>
 
@@ -38,20 +36,15 @@ static void *work(void *argument) {
   return NULL;
 }
 
-/* The thread takes no signals. NULL: there is none. */
+/* NULL if there is no thread. */
 static struct job *start(const struct apart_calls *calls, void *context, pthread_t *thread) {
   struct job *job = malloc(sizeof *job);
-  sigset_t all, before;
   if (job == NULL)
     return NULL;
   *job = (struct job){.calls = *calls, .context = context};
   sem_init(&job->begun, 0, 0);
   sem_init(&job->released, 0, 0);
-  sigfillset(&all);
-  pthread_sigmask(SIG_SETMASK, &all, &before);
-  const bool started = pthread_create(thread, NULL, work, job) == 0;
-  pthread_sigmask(SIG_SETMASK, &before, NULL);
-  if (started)
+  if (thread_start(thread, APART_STACK, THREAD_NO_SIGNALS, work, job))
     return job;
   close_job(job);
   return NULL;

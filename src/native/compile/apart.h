@@ -2,7 +2,9 @@
 #ifndef CAIRN_NATIVE_COMPILE_APART_H
 #define CAIRN_NATIVE_COMPILE_APART_H
 
-#include <stdbool.h>
+#include "base/thread.h"
+
+#define APART_STACK THREAD_STACK_MAIN /* of the thread, for the caller to budget */
 
 /* `begin` and `end` may outlive the caller, so `context` must own all that they use. */
 struct apart_calls {

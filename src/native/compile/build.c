@@ -18,10 +18,12 @@
 
 #include "base/clock.h"
 #include "base/phase.h"
+#include "base/thread.h"
 
-#include <pthread.h>
-#include <signal.h>
 #include <time.h>
+
+/* Of the thread, which only waits for the compiler, copies files and loads the result. */
+#define BUILD_STACK ((size_t)256 << 10)
 
 struct build {
   struct ts *ts;
@@ -176,14 +178,14 @@ static void *improve(void *context) {
   return NULL;
 }
 
-/* The thread takes no signals: they are for those who handle them. */
-static bool start_thread(struct build *build) {
-  sigset_t all, before;
-  sigfillset(&all);
-  pthread_sigmask(SIG_SETMASK, &all, &before);
-  build->has_thread = pthread_create(&build->thread, NULL, improve, build) == 0;
-  pthread_sigmask(SIG_SETMASK, &before, NULL);
-  return build->has_thread;
+/* Without a thread the search is only slower. */
+static void start_thread(struct build *build) {
+  if (!budget_claim(build->budget, BUDGET_CODE, BUILD_STACK))
+    return;
+  build->has_thread =
+      thread_start(&build->thread, BUILD_STACK, THREAD_NO_SIGNALS, improve, build);
+  if (!build->has_thread)
+    budget_return(build->budget, BUDGET_CODE, BUILD_STACK);
 }
 
 /* ---- opening ------------------------------------------------------------------- */
@@ -215,7 +217,7 @@ static bool open_auto(struct build *build, struct reason *why) {
   if (!open_tcc(build, why))
     return false;
   if (has_compiler)
-    start_thread(build); /* without a thread the search is only slower */
+    start_thread(build);
   return true;
 }
 
@@ -273,6 +275,7 @@ void build_cancel(struct build *build) {
   pthread_cond_signal(&build->wake);
   pthread_mutex_unlock(&build->mutex);
   pthread_join(build->thread, NULL);
+  budget_return(build->budget, BUDGET_CODE, BUILD_STACK);
   build->has_thread = false;
 }
 

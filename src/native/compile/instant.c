@@ -191,8 +191,10 @@ static bool build(const struct unit *unit, struct budget *budget, struct instant
   const size_t bytes = strlen(unit->text) + 1;
   bool done = false;
   struct job job = {.unit = *unit, .budget = budget, .out = out, .why = why, .done = &done};
-  if (!unit->is_users && bytes > INSTANT_LONG_TEXT) {
+  if (!unit->is_users && bytes > INSTANT_LONG_TEXT &&
+      budget_claim(budget, BUDGET_CODE, APART_STACK)) {
     run_apart(&job, bytes);
+    budget_return(budget, BUDGET_CODE, APART_STACK);
   } else {
     compile_job(&job);
     link_job(&job);

@@ -10,6 +10,7 @@
 
 #include "base/clock.h"
 #include "base/guard.h"
+#include "base/phase.h"
 
 #include <ctype.h>
 #include <stdlib.h>
@@ -33,7 +34,9 @@ static bool stop(void *context, double seconds) {
   const struct timespec nap = {.tv_nsec = 2000000};
   while (clock_now() < until && !clock_stop_requested())
     nanosleep(&nap, NULL);
-  return clock_stop_requested();
+  if (clock_stop_requested())
+    phase_cut();
+  return clock_stop_requested() || phase_must_end();
 }
 
 static bool by_cc(struct users_code *code, const struct cc *cc, const struct unit *unit,
@@ -69,6 +72,11 @@ static bool by_libtcc(struct users_code *code, const struct unit *unit, struct b
   guard_close();
   if (crash == GUARD_FINE)
     return b.done;
+  if (crash == GUARD_STOPPED) {
+    phase_cut();
+    reason_limit(why, "the compilation was stopped");
+    return false;
+  }
   if (why->text.length == 0)
     text_puts(&why->text,
               "libtcc crashes where it reads the text, so there is a mistake in it: "

@@ -36,8 +36,11 @@ struct choice {
 
 static void count_changes(struct choice *c) {
   const struct ts *ts = c->team->whole.ts;
-  struct ts_batch *walk = &c->partition->worker.walk;
-  for (uint32_t i = 0; i < c->sample.n; i++) {
+  struct worker *w = &c->partition->worker;
+  struct ts_batch batch = w->walk, *walk = &batch;
+  walk->tick = worker_is_overdue;
+  walk->context = w;
+  for (uint32_t i = 0; i < c->sample.n && !worker_is_overdue(w); i++) {
     const uint8_t *row = c->sample.rows + i * c->sample.stride;
     struct ts_event cursor = {0, 0};
     for (bool more = true; more;) {

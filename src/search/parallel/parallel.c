@@ -134,6 +134,13 @@ static bool choose_halves(struct team *t) {
   return true;
 }
 
+/* Opening a partition with a reduction can take long, so a limit ends that. For the sake of a
+ * checkpoint, two are always opened. */
+static bool is_abandoned(struct team *t, uint32_t opened) {
+  const bool saves = t->whole.options->checkpoint.write != NULL;
+  return worker_is_overdue(&t->worker) && (opened >= 2 || !saves);
+}
+
 static bool open_partitions(struct team *t) {
   struct sink *resume = t->whole.options->checkpoint.resume;
   if (!(resume != NULL ? pass_whole(t, resume) : choose_halves(t)) ||
@@ -145,7 +152,7 @@ static bool open_partitions(struct team *t) {
       resume != NULL) /* these take much at once */
     search_await_memory(&t->whole, left - left / 4);
   for (uint32_t i = 0; i < t->transport.n_local; i++)
-    if (!partition_open(t, t->transport.first + i))
+    if (is_abandoned(t, i) || !partition_open(t, t->transport.first + i))
       return false;
   return resume == NULL || sink_commit(resume);
 }
@@ -160,10 +167,11 @@ static bool open_team(struct team *t) {
   t->keeps_nodes = s->options->forget.kind != NULL;
   t->is_packed = asked->ranks != NULL || ts_stride(s->shape) >= WIRE_LONG;
   s->hash = hash_open(s->shape, s->options->seed, s->budget);
-  const bool fine = transport_open(&t->transport, asked->partitions, asked->threads,
-                                   asked->ranks, s->budget) &&
-                    s->hash != NULL && open_tables(t) &&
-                    search_open_notes(s->result, s->shape) && worker_open_walk(&t->worker);
+  const struct pool_threads threads = {asked->threads, asked->stack_bytes};
+  const bool fine =
+      transport_open(&t->transport, asked->partitions, threads, asked->ranks, s->budget) &&
+      s->hash != NULL && open_tables(t) && search_open_notes(s->result, s->shape) &&
+      worker_open_walk(&t->worker);
   if (!transport_all(&t->transport, fine))
     return false;
   if (!is_resumed)
@@ -280,6 +288,7 @@ void parallel_run(const struct ts *ts, const struct search_options *options,
     search_give_up(&t.whole);
   }
   search_report(&t.whole); /* while the memory is in use */
+  const uint32_t threads = t.transport.pool == NULL ? 1 : pool_size(t.transport.pool);
   close_team(&t);
   search_conclude(&t.whole);
   search_close_parts(&t.whole);
@@ -287,6 +296,5 @@ void parallel_run(const struct ts *ts, const struct search_options *options,
   result->parallel = t.at.figures;
   result->parallel.partitions = asked->partitions;
   result->parallel.ranks = asked->ranks == NULL ? 0 : asked->ranks->n;
-  result->parallel.threads =
-      (uint32_t)least(asked->threads > 0 ? asked->threads : 1, t.transport.n_local);
+  result->parallel.threads = threads;
 }

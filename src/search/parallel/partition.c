@@ -161,6 +161,7 @@ static bool open_search(struct partition *p) {
   struct worker *w = &p->worker;
   p->search.is_partition = true;
   p->search.began = t->whole.began;
+  w->clock.overdue_at = t->worker.clock.overdue_at;
   w->owns = owns;
   w->engine = t->finds_cycles ? &engine_partition : w->engine;
   if (t->whole.halves != NULL) {
