@@ -350,6 +350,8 @@ static const char *unsound_feature(uint32_t format, const struct ir_model *model
     return "partial order reduction with 'xr' or 'xs'";
   if (model != NULL && has_provided(model))
     return "'provided'";
+  if (model != NULL && model->status_use.source != NULL)
+    return "enabled()";
   return NULL;
 }
 

@@ -119,6 +119,8 @@ MISSED = {
     "missed-xs-planned": f"xs-and-else-of-receiver.pml {PLANNED}",
     "missed-provided": "provided.pml",
     "missed-provided-finished": "provided.pml --plan none --ltl '<> (turn == 1)' --ltl '[] (turn < 3)'",
+    **{f"missed-{place}": f"dropped.pml -D CASE={i + 1}"
+       for i, place in enumerate(["print", "discard", "initial", "enabled"])},
 }
 CHECKPOINTS.update(MISSED)
 CHECKPOINTS["provided-violated"] = "provided.pml --plan none --ltl '[] (n < 2)' --ltl '[] (turn < 3)'"

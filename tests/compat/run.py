@@ -25,7 +25,9 @@ RESTARTED = {
         "*-auto-ltl", "ndfs-auto", "scc-auto", "owcty-auto", "planned", "several-planned", "*missed-goto*",
         "missed-channel"],
     "partial order reduction with 'xr' or 'xs'": ["missed-xs*"],
-    "'provided'": ["*provided*"]}
+    "'provided'": ["*provided*"],
+    "enabled()": ["missed-enabled"],
+    "initial values, prints or '_ =' that may fail": ["missed-print", "missed-discard", "missed-initial"]}
 NOW_NULL = {"check workers.pml --ltl '<>[](a == 0)'": ".deadlocks"}
 
 
