@@ -129,6 +129,9 @@ struct search_limit_options { /* 0: no limit */
   double seconds;
 };
 
+/* The value of `seconds` for a search that begins now and ends at this clock_now(). Never 0. */
+double search_seconds_until(double deadline);
+
 struct search;
 struct sink;
 
@@ -204,6 +207,7 @@ struct ranks;
 struct search_parallel_options {
   uint32_t partitions; /* 0: the search is sequential */
   uint32_t threads;    /* that run them; 0 or 1: the caller's alone */
+  size_t stack_bytes;  /* of each further thread, also of a swarm; 0: a small default */
   struct ranks *ranks; /* or NULL. Each rank makes the same search, with one partition */
   uint32_t box_bytes;  /* for tests: of the buffer between two partitions; 0: chosen */
 };
@@ -427,6 +431,10 @@ struct search_result {
 /* From struct search_checkpoint_options.write: writes all that the search needs to go on. What
  * fails is kept by the sink. */
 void search_save(struct search *, struct sink *);
+
+/* Save or load all members but the pointers. */
+void search_figures_pass(struct search_figures *, struct sink *);
+void search_parallel_pass(struct search_parallel *, struct sink *);
 
 /* Saves the result of a complete search, or loads it into one that has only its budget. The
  * estimates are left out. False if memory ran out or the sink refused.
