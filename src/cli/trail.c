@@ -309,6 +309,20 @@ static bool fairness_holds(struct show *s) {
          (cycle.excluded_by == SEARCH_STRONG && s->file.fairness == SEARCH_WEAK);
 }
 
+/* Trails of 0.2.0 number the faults of a claim without the late faults of the model. */
+static void renumber_claim_fault(struct show *s) {
+  const struct ts_shape *shape = s->ts->shape;
+  struct search_error *error = &s->file.error;
+  uint32_t late = 0;
+  if (!error->in_last_event || s->edge.kind == TS_FINE || s->edge.fault >= shape->n_faults ||
+      s->edge.fault < s->loaded.ts->shape->n_faults)
+    return;
+  for (uint32_t i = 0; i < shape->n_faults; i++)
+    late += shape->fault[i].is_late;
+  if (error->index + late == s->edge.fault)
+    error->index = s->edge.fault;
+}
+
 /* Why the model does not confirm the trail, or NULL if it does. */
 static const char *objection(struct show *s) {
   const struct search_trail *trail = &s->file.error.trail;
@@ -324,6 +338,7 @@ static const char *objection(struct show *s) {
   if (!search_replay(s->ts, trail, s->loaded.budget, remember, s) ||
       s->n_events != trail->n_events)
     return arena_printf(arena, "step %u cannot be taken in this model", s->n_events + 1);
+  renumber_claim_fault(s);
   if (!error_holds(s))
     return "the run does not end in the error that the trail records";
   return fairness_holds(s) ? NULL

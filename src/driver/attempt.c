@@ -218,7 +218,9 @@ void attempt_judge(struct attempt *a) {
     a->marking = (struct outcome_marking){a->net.most.in_marking, a->net.most.in_place};
     outcome->marking = &a->marking;
   }
-  outcome->reason = judge_endless(l, outcome);
+  outcome->reason = judge_limit(l, outcome);
+  if (outcome->reason == NULL)
+    outcome->reason = judge_endless(l, outcome);
   if (outcome->reason == NULL)
     outcome->reason = judge_fairness(l, a->system.base, outcome);
   system_judge(&a->system, plan->o, outcome);

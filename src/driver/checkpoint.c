@@ -338,6 +338,33 @@ static bool has_provided(const struct ir_model *model) {
   return false;
 }
 
+/* Prints include `_ = e`. */
+static bool has_failing_print(const struct ir_edge *edge) {
+  for (const struct ir_effect *e = edge->effect; e < edge->effect + edge->n_effects; e++)
+    for (uint32_t i = 0; e->kind == IR_PRINT && i < e->n_arguments; i++)
+      if (ir_may_fail(e->argument[i]))
+        return true;
+  return false;
+}
+
+static bool has_failing_start(const struct ir_process *p) {
+  for (uint32_t i = 0; i < p->n_starts; i++)
+    if (p->start[i].value != NULL && ir_may_fail(p->start[i].value))
+      return true;
+  return false;
+}
+
+static bool has_dropped_value(const struct ir_model *model) {
+  for (uint32_t i = 0; i < model->n_active; i++)
+    if (has_failing_start(model->active[i]))
+      return true;
+  for (uint32_t i = 0; i < model->n_processes; i++)
+    for (uint32_t k = 0; k < model->process[i]->n_edges; k++)
+      if (has_failing_print(ir_plain_edge(model->process[i], k)))
+        return true;
+  return false;
+}
+
 /* The feature for which the writer of this format could miss errors, or NULL. `model` is NULL
  * for nets and C models. */
 static const char *unsound_feature(uint32_t format, const struct ir_model *model,
@@ -352,6 +379,8 @@ static const char *unsound_feature(uint32_t format, const struct ir_model *model
     return "'provided'";
   if (model != NULL && model->status_use.source != NULL)
     return "enabled()";
+  if (model != NULL && has_dropped_value(model))
+    return "initial values, prints or '_ =' that may fail";
   return NULL;
 }
 

@@ -17,8 +17,11 @@
 /* What decides how the model is compiled and the plan is made. Not in format 14. */
 struct checkpoint_stage {
   uint64_t merging;      /* enum ts_merging */
-  uint64_t is_automatic; /* the plan */
+  uint64_t is_automatic; /* 0, or which plan */
 };
+
+/* The first plan searches bit stores breadth-first. */
+enum { CHECKPOINT_PLAN_LEVELS = 1, CHECKPOINT_PLAN = 2 };
 
 struct checkpoint {
   struct checkpoint_stage stage;

@@ -122,7 +122,10 @@ static bool load(struct driver *d) {
     d->checkpoint.headers = headers_hash(l);
   d->plan.is_automatic = d->checkpoint.resume != NULL ? d->checkpoint.stage.is_automatic != 0
                                                       : stages_apply(d->plan.o, l);
-  d->checkpoint.stage = (struct checkpoint_stage){l->merging, d->plan.is_automatic};
+  d->plan.keeps_levels = d->checkpoint.resume != NULL &&
+                         d->checkpoint.stage.is_automatic == CHECKPOINT_PLAN_LEVELS;
+  const uint64_t plan = d->plan.keeps_levels ? CHECKPOINT_PLAN_LEVELS : CHECKPOINT_PLAN;
+  d->checkpoint.stage = (struct checkpoint_stage){l->merging, d->plan.is_automatic ? plan : 0};
   threads_choose(&d->plan);
   const char *why = plan_choose(&d->plan);
   d->outcome->order = d->plan.order;

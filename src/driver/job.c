@@ -396,6 +396,8 @@ static bool is_decisive(const struct job_request *request, const struct attempt 
   if (r->limit == SEARCH_NO_LIMIT || r->limit == SEARCH_ANSWERED ||
       r->limit == SEARCH_MAX_ERRORS)
     return true;
+  if (r->limit == SEARCH_STEP_LIMIT && request->stage == PLAN_FIRST)
+    return true;
   if (r->limit == SEARCH_MAX_STATES && r->figures.stored > a->search.limit.states)
     return true; /* resumed with a smaller limit */
   if (r->error.kind != SEARCH_NO_ERROR)

@@ -34,6 +34,20 @@ bool judge_merging(const struct loaded *l, const struct search_options *search,
   return true;
 }
 
+const char *judge_limit(const struct loaded *l, const struct outcome *outcome) {
+  const struct search_result *r = outcome->result;
+  if (r->limit != SEARCH_STEP_LIMIT || r->error.kind != SEARCH_NO_ERROR ||
+      r->limit_fault >= outcome->shape->n_faults)
+    return NULL;
+  const struct ts_fault *fault = &outcome->shape->fault[r->limit_fault];
+  const char *place =
+      fault->place.file == NULL
+          ? ""
+          : arena_printf(l->arena, " (%s:%u)", fault->place.file, fault->place.line);
+  return arena_printf(l->arena, "%s: %s%s; no error so far", search_limit_text(r->limit),
+                      fault->message, place);
+}
+
 /* A run that stays in an atomic sequence is no path of the product. The claim sees nothing new
  * on it, so only one that needs infinite runs, or counts steps, could be violated there. */
 const char *judge_endless(const struct loaded *l, const struct outcome *outcome) {

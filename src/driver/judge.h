@@ -23,4 +23,7 @@ struct outcome_claim judge_task(const struct loaded *, const struct plan_task *,
 struct outcome_claim judge_unsearched(const struct loaded *, const struct plan_task *,
                                       const char *why);
 
+/* Which limit of Cairn a step exceeded, if that ended a search without an error; else NULL. */
+const char *judge_limit(const struct loaded *, const struct outcome *);
+
 #endif

@@ -118,7 +118,8 @@ const void *program_open(struct arena *arena, const struct program_order *order,
                                : compile_text(program, arena, order, &reason);
   *why = done ? NULL : users_sentence(arena, &reason, line);
   reason_free(&reason);
-  if (!done)
-    return NULL;
-  return users_symbol(&program->code);
+  if (done)
+    return users_symbol(&program->code);
+  arena_poll(arena); /* a compilation that was stopped is no error in the model */
+  return NULL;
 }

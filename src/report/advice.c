@@ -162,7 +162,7 @@ void outcome_print_advice(const struct outcome *run, FILE *out) {
   const bool wants_memory = limit == SEARCH_MEMORY || (limit == SEARCH_TREE && !sized);
   struct advice a = {out, NOTHING};
   if (limit == SEARCH_NO_LIMIT || limit == SEARCH_INTERRUPTED || limit == SEARCH_ANSWERED ||
-      (run->verdict != OUTCOME_INCONCLUSIVE && !run->counted_all))
+      limit == SEARCH_STEP_LIMIT || (run->verdict != OUTCOME_INCONCLUSIVE && !run->counted_all))
     return;
   if (wants_memory && count_smaller_stores(run) == 0 &&
       print_stores(run, false, "estimates   ", out))

@@ -55,7 +55,7 @@ enum search_error_kind search_fault_error(const struct ts_shape *shape,
   const struct ts_fault none = {0};
   const struct ts_fault *fault =
       edge->fault < shape->n_faults ? &shape->fault[edge->fault] : &none;
-  if (edge->kind == TS_MODEL_ERROR && !fault->is_assertion)
+  if ((edge->kind == TS_MODEL_ERROR || fault->goes_on) && !fault->is_assertion)
     return fault->is_exclusive ? SEARCH_EXCLUSIVE : SEARCH_MODEL_ERROR;
   return fault->is_trace ? SEARCH_CLAIM : SEARCH_ASSERTION;
 }
@@ -76,7 +76,8 @@ const char *search_limit_text(enum search_limit limit) {
       "all questions were answered",
       "an event led back to the stack, where this reduction may lose states",
       "the search gave way to another one",
-      "the limit on errors was reached"};
+      "the limit on errors was reached",
+      "a step exceeds a limit of Cairn"};
   return text[limit];
 }
 

@@ -34,7 +34,8 @@ enum search_limit {
   SEARCH_ANSWERED,   /* who was shown each state has seen enough */
   SEARCH_CYCLE,     /* an event led back to the stack, and the reduction may lose states then */
   SEARCH_ABANDONED, /* by the caller, in a pause */
-  SEARCH_MAX_ERRORS
+  SEARCH_MAX_ERRORS,
+  SEARCH_STEP_LIMIT /* an event cannot be computed within a limit: see limit_fault */
 };
 
 enum search_error_kind {
@@ -414,6 +415,7 @@ struct search_result {
                                                            * memory has run out */
   uint32_t n_estimates;
   long next_trail;                    /* its number, for search_trail_options */
+  uint32_t limit_fault;               /* with SEARCH_STEP_LIMIT: the fault that names it */
   bool has_failed_event;              /* some event was an error without a successor */
   bool cut_in_move;                   /* the last move lost states, and the search ended */
   const struct store_kind *next_kind; /* memory ran out, and the states could have moved here,

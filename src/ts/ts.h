@@ -136,6 +136,8 @@ struct ts_fault {
   bool is_limit;     /* a limit of Cairn, not a mistake in the model */
   bool is_trace;     /* an assertion that is reported as a violated `trace` */
   bool is_exclusive; /* a model error that is reported as a violated `xr` or `xs` */
+  bool goes_on;      /* a model error whose event has a successor, like a failed assertion */
+  bool is_late;      /* numbered after the other faults, whose numbers older trails rely on */
 };
 
 /* A statement, for the report of unreached code. All instances of a process template share

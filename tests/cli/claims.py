@@ -464,9 +464,9 @@ def check_never_claims_with_variables(t):
     t.file("m.pml", COUNTING.replace("OWN", "byte n, a[300];").replace("OTHER", "").replace("n++;", "n++; a[n] = 1;"))
     t.error("check", "--claim", "never_0", "m.pml", says="more than 256 bytes of variables")
     t.file("m.pml", COUNTING.replace("OWN", "byte n;").replace("OTHER", "").replace("n++;", "do :: n = 1 - n od;"))
-    assert "does not come to an end" in t.check("--claim", "never_0", "m.pml", status=1)["error"]["message"]
+    assert "does not come to an end" in t.run("check", "--claim", "never_0", "m.pml", status=3).stdout
     t.file("m.pml", COUNTING.replace("OWN", "byte n;").replace("OTHER", "").replace("n++;", "do :: n < 200 -> n++ :: break od;"))
-    assert "more than 128 ways" in t.check("--claim", "never_0", "m.pml", status=1)["error"]["message"]
+    assert "more than 128 ways" in t.run("check", "--claim", "never_0", "m.pml", status=3).stdout
     t.file("m.pml", COUNTING.replace("OWN", "byte n, a[4];").replace("OTHER", "").replace("n++;", "n++; a[n] = 1;"))
     assert t.check("--claim", "never_0", "m.pml", status=1)["error"]["kind"] == "assertion"
     t.file("m.pml", COUNTING.replace("OWN", "byte n, a[3];").replace("OTHER", "").replace("n++;", "n++; a[n] = 1;"))

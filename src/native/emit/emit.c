@@ -329,8 +329,10 @@ static bool emit_guarded(struct emit *e, struct undo *undo) {
   emit_body(e, undo);
   if (e->late_faults.n > 0)
     text_printf(&e->tables, "#define LATE_FAULTS %uu\n", e->faults.n);
-  for (uint32_t i = 0; i < e->late_faults.n; i++)
+  for (uint32_t i = 0; i < e->late_faults.n; i++) {
+    e->late_faults.at[i].is_late = true;
     *ARENA_PUSH(e->arena, &e->faults) = e->late_faults.at[i];
+  }
   arena_guard(e->arena, outer);
   return true;
 }

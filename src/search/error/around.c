@@ -5,7 +5,6 @@
 #include "search/fire.h"
 
 #include "base/array.h"
-#include "base/clock.h"
 
 enum {
   LEAVES = 120, /* bytes per known state that are left free for nearest.c */
@@ -91,6 +90,8 @@ static bool fire(struct around *a) {
   struct ts_batch *batch = &a->rows.batch;
   struct ts_event cursor = {0, 0};
   const uint32_t length = a->kind->get(a->work, a->fired, a->row);
+  batch->tick = worker_is_overdue;
+  batch->context = a->worker;
   for (int32_t left = 1; left == 1;) {
     batch->n = 0;
     left = ts_code(s->ts)->successors(s->ts, a->row, length, &cursor, NULL, batch);
@@ -107,7 +108,7 @@ static bool has_room(struct around *a) {
   const uint64_t limit = budget_limit(budget), used = budget_used_all(budget);
   if (a->n_arcs >= ARCS || a->n >= AROUND_MARKED / 2)
     return false;
-  if (clock_stop_requested() || used > limit || limit - used < LEAVES * a->n)
+  if (worker_is_overdue(a->worker) || used > limit || limit - used < LEAVES * a->n)
     return false;
   if (a->fired + 1 < a->firsts_room)
     return true;

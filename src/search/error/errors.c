@@ -43,6 +43,17 @@ static void note(struct worker *w, const struct finding *found) {
     search_replace_trail(s);
 }
 
+static bool is_limit(const struct ts_shape *shape, uint32_t fault) {
+  return fault < shape->n_faults && shape->fault[fault].is_limit;
+}
+
+static void stop_at_limit(struct search *s, uint32_t fault) {
+  if (s->result->limit == SEARCH_MAX_DEPTH) /* which would not say why the search ended */
+    s->result->limit = SEARCH_NO_LIMIT;
+  s->result->limit_fault = fault;
+  search_limit(s, SEARCH_STEP_LIMIT);
+}
+
 void worker_note_faults(struct worker *w, const struct open *open, uint32_t from) {
   struct ts_batch *batch = &open->into->batch;
   uint32_t kept = from;
@@ -53,6 +64,8 @@ void worker_note_faults(struct worker *w, const struct open *open, uint32_t from
     bool known = open_before(edge->event, open->noted);
     if (no_place)
       search_limit(w->search, SEARCH_PLACES);
+    else if (lost && is_limit(w->search->shape, edge->fault))
+      stop_at_limit(w->search, edge->fault);
     else if (edge->kind != TS_FINE && !known)
       note(w, &(struct finding){.kind = search_fault_error(w->search->shape, edge),
                                 .index = edge->fault,

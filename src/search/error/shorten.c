@@ -182,7 +182,7 @@ static void look_for_path(struct shorten *d) {
   if (around_open(a, d->search->worker) && replay(d, add_path_state) && !a->stopped) {
     const uint64_t fired = a->n + (part > FEW ? part : FEW);
     around_explore(a, fired < FIRED ? fired : FIRED, MORE * fired, trail->n_events);
-    for (uint64_t i = 0; i < a->n && n < ENDS; i++)
+    for (uint64_t i = 0; i < a->n && n < ENDS && !worker_is_overdue(a->worker); i++)
       if (has_error(d, i, &last))
         d->state[n++] = (uint32_t)i;
   }

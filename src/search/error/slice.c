@@ -7,8 +7,6 @@
 #include "search/core.h"
 #include "search/error/walk.h"
 
-#include "base/clock.h"
-
 #include <string.h>
 
 enum {
@@ -65,7 +63,7 @@ static uint32_t end_without(struct slice *d, uint32_t omitted) {
 static void remove_events(struct slice *d) {
   struct search_trail *trail = d->trail;
   for (uint32_t i = trail->n_events - 1; i-- > d->first;) {
-    if (d->fired >= FIRES || clock_stop_requested())
+    if (d->fired >= FIRES || worker_is_overdue(d->worker))
       return;
     const uint32_t end = end_without(d, i);
     if (end == 0)

@@ -78,6 +78,11 @@ static bool take(struct sample *s, const uint8_t *row, const struct ts_edge *edg
   return true;
 }
 
+/* A limit leaves the sample incomplete. */
+static bool has_room(const struct sample *s) {
+  return s->rows->n < s->most && !worker_is_overdue(s->search->worker);
+}
+
 static void expand(struct sample *s, uint32_t i) {
   struct ts_event cursor = {0, 0};
   const uint8_t *row = s->rows->rows + i * s->rows->stride;
@@ -86,7 +91,7 @@ static void expand(struct sample *s, uint32_t i) {
     s->fired.n = 0;
     more = ts_code(s->search->ts)
                ->successors(s->search->ts, row, s->rows->edge[i].length, &cursor, NULL,
-                            &s->fired) != 0;
+                            &s->fired) == 1;
     for (uint32_t k = 0; k < s->fired.n; k++)
       if (s->fired.edge[k].kind != TS_MODEL_ERROR)
         take(s, s->fired.rows + k * s->fired.stride, &s->fired.edge[k]);
@@ -102,7 +107,7 @@ static bool step(struct sample *s, const uint8_t *state, struct ts_edge *edge, u
   while (more) {
     s->fired.n = 0;
     more = ts_code(s->search->ts)
-               ->successors(s->search->ts, state, length, &cursor, NULL, &s->fired) != 0;
+               ->successors(s->search->ts, state, length, &cursor, NULL, &s->fired) == 1;
     for (uint32_t k = 0; k < s->fired.n; k++) {
       if (s->fired.edge[k].kind == TS_MODEL_ERROR ||
           (bits_next_random(&s->random) >> 32) * ++count >> 32 != 0)
@@ -127,7 +132,7 @@ static void walk(struct sample *s) {
   struct ts_edge edge;
   uint32_t most = 2 * SAMPLE_EVERY * (s->most - s->rows->n), dull = 0;
   jump(s, here, &edge);
-  for (uint32_t i = 1; i <= most && s->rows->n < s->most; i++) {
+  for (uint32_t i = 1; i <= most && has_room(s); i++) {
     bool ended = !step(s, here, &edge, next);
     uint8_t *last = here;
     here = ended ? here : next;
@@ -147,7 +152,9 @@ static void fill_rows(struct search *s, struct ts_batch *rows) {
   sample.fired = (struct ts_batch){.edge = rows->edge + rows->capacity,
                                    .rows = after,
                                    .stride = rows->stride,
-                                   .capacity = SAMPLE_BATCH};
+                                   .capacity = SAMPLE_BATCH,
+                                   .tick = worker_is_overdue,
+                                   .context = s->worker};
   sample.seen = (uint64_t *)(void *)(after + (SAMPLE_BATCH + SAMPLE_WALK) * rows->stride);
   sample.most = rows->capacity > SAMPLE_LEAST ? rows->capacity / 2 : rows->capacity;
   for (uint32_t which = 0; which < s->shape->n_initial && rows->n < sample.most; which++) {
@@ -155,7 +162,7 @@ static void fill_rows(struct search *s, struct ts_batch *rows) {
     struct ts_edge edge = {.length = ts_code(s->ts)->initial(s->ts, which, after)};
     take(&sample, after, &edge);
   }
-  for (uint32_t i = 0; i < rows->n && rows->n < sample.most; i++)
+  for (uint32_t i = 0; i < rows->n && has_room(&sample); i++)
     expand(&sample, i);
   if (rows->n == sample.most && sample.most < rows->capacity) {
     sample.most = rows->capacity;

@@ -28,6 +28,7 @@ static void describe(struct partition *p) {
   s->rows = p->at.rows;
   s->error = p->result.error.kind == SEARCH_NO_ERROR ? 0 : 1 + p->search.found.length;
   s->limit = (uint8_t)p->result.limit;
+  s->limit_fault = p->result.limit_fault;
   s->ending = (uint8_t)w->clock.ending;
   s->flags = (p->search.stop ? STATUS_STOP : 0) | (p->at.is_partial ? STATUS_PARTIAL : 0) |
              (p->has_news ? STATUS_NEWS : 0);
@@ -125,6 +126,8 @@ static void tally(struct team *t) {
   for (uint32_t i = 0; i < transport->n; i++) {
     add(&t->sum, &t->status[i]);
     critical = larger(critical, t->status[i].load);
+    if (t->status[i].limit == SEARCH_STEP_LIMIT && t->whole.result->limit == SEARCH_NO_LIMIT)
+      t->whole.result->limit_fault = t->status[i].limit_fault;
     if (t->status[i].limit != SEARCH_NO_LIMIT)
       search_limit(&t->whole, (enum search_limit)t->status[i].limit);
   }

@@ -38,11 +38,12 @@ struct status {
   uint64_t nodes, unrefs; /* of state caching: in the tree; sent in this round or still to be */
   uint64_t count;         /* what a phase of OWCTY counts */
   uint64_t error;         /* 1 + the length of its counterexample; 0: it has none */
+  uint32_t limit_fault;   /* see struct search_result */
   uint8_t limit, ending;  /* enum search_limit; `ending` applies after a checkpoint */
   uint8_t flags;          /* enum status_flag */
   uint8_t stopped;        /* grades of the reduction that do not pay, 1 << grade */
   uint8_t n_moves, store; /* migrations, and the index of its store's kind */
-  uint8_t apart[50];      /* from the next one's cache line */
+  uint8_t apart[46];      /* from the next one's cache line */
 };
 
 enum status_flag {

@@ -28,7 +28,7 @@ static const char *checked_argument(struct emit *e, const struct emit_context *i
                                     const struct ir_effect *effect, uint32_t i,
                                     uint32_t print) {
   const bool escaped = e->escaped;
-  const uint32_t label = e->labels++;
+  const uint32_t label = e->labels++, first_fault = e->faults.n;
   const size_t from = e->expr.length;
   struct emit_context own = *in;
   char head[96], tail[48];
@@ -46,6 +46,8 @@ static const char *checked_argument(struct emit *e, const struct emit_context *i
   if (e->escaped)
     emit_line(e, "printL%u:;", label);
   e->escaped = escaped;
+  for (uint32_t k = first_fault; k < e->faults.n; k++)
+    e->faults.at[k].goes_on = true;
   return arena_printf(e->arena, "valueL%u", label);
 }
 
