@@ -33,6 +33,7 @@ struct commutation {
   struct path *path;           /* sorted by hash */
   uint64_t n_paths, path_capacity;
   struct commutation_fault *fault;
+  uint64_t work;
 };
 
 struct commutation *commutation_open(const struct ts *ts, const struct claim *claim,
@@ -71,9 +72,15 @@ void commutation_select(struct commutation *c, const uint64_t *set) {
   }
 }
 
-static bool fill(const struct commutation *c, struct list *list, const uint8_t *state,
+static bool fill(struct commutation *c, struct list *list, const uint8_t *state,
                  uint32_t length, const uint64_t *skip) {
-  return list_fill(list, c->ts, ts_code(c->ts), state, length, skip);
+  const bool filled = list_fill(list, c->ts, ts_code(c->ts), state, length, skip);
+  c->work += 1 + list->batch.n;
+  return filled;
+}
+
+uint64_t commutation_work(const struct commutation *c) {
+  return c->work;
 }
 
 const struct list *commutation_chosen(struct commutation *c, const uint8_t *state,

@@ -31,4 +31,7 @@ const struct list *commutation_chosen(struct commutation *, const uint8_t *state
 const struct list *commutation_test(struct commutation *, const uint8_t *state, uint32_t length,
                                     struct commutation_fault *);
 
+/* The number of expansions and events so far. */
+uint64_t commutation_work(const struct commutation *);
+
 #endif

@@ -1,7 +1,7 @@
 /* persistence.c - a bounded search of the states outside a set.
  *
  * These can be most of the state space. So a state is tested only once for each set, and the
- * number of tested states is limited: all tests share INITIAL_CREDIT, and each adds
+ * work, in expansions and events, is limited: all tests share INITIAL_CREDIT, and each adds
  * CREDIT_PER_TEST. A test spends the first half of the credit breadth-first, and the second
  * depth-first, to reach conflicts that take long to arise.
  */
@@ -14,11 +14,11 @@
 #include <string.h>
 
 enum {
-  INITIAL_CREDIT = 250000,
-  CREDIT_PER_TEST = 32,
-  MEMORY_SHARE = 16,    /* the queue and `visits` may each take this fraction of the budget */
-  VISIT_BYTES = 48,     /* per state in `visits`, at most */
-  STATES_PER_TICK = 256 /* between two calls of the task's tick */
+  INITIAL_CREDIT = 4000000,
+  CREDIT_PER_TEST = 500,
+  MEMORY_SHARE = 16,   /* the queue and `visits` may each take this fraction of the budget */
+  VISIT_BYTES = 48,    /* per state in `visits`, at most */
+  WORK_PER_TICK = 4096 /* between two calls of the task's tick */
 };
 
 /* In `visits`. Other values are the number of the test that last queued the state. */
@@ -36,7 +36,7 @@ struct persistence {
   uint8_t *queue;
   uint64_t head, tail, capacity; /* in entries */
   struct entry *current;
-  uint64_t credit;
+  uint64_t credit, next_tick;
   uint32_t test; /* the number of this test */
   struct persistence_result result;
 };
@@ -121,15 +121,22 @@ struct persistence_result persistence_test(struct persistence *p,
   p->head = p->tail = 0;
   p->credit += CREDIT_PER_TEST;
   result->lacked_memory = !push(p, task->id, task->state, task->length);
-  while (p->head < p->tail && result->states < p->credit && result->fault.what == NULL &&
+  const uint64_t began = commutation_work(task->commutation);
+  uint64_t work = 0;
+  while (p->head < p->tail && work < p->credit && result->fault.what == NULL &&
          !result->lacked_memory) {
-    const uint64_t next = result->states < p->credit / 2 ? p->head++ : --p->tail;
+    const uint64_t next = work < p->credit / 2 ? p->head++ : --p->tail;
     memcpy(p->current, p->queue + next * p->entry_bytes, p->entry_bytes);
     result->lacked_memory = !expand(p, task);
-    if (++result->states % STATES_PER_TICK == 0 && task->tick(task->context) != 0)
-      break;
+    result->states++;
+    work = commutation_work(task->commutation) - began;
+    if (began + work >= p->next_tick) {
+      p->next_tick = began + work + WORK_PER_TICK;
+      if (task->tick(task->context) != 0)
+        break;
+    }
   }
-  p->credit -= result->states;
+  p->credit -= work < p->credit ? work : p->credit;
   result->is_bounded |= p->head < p->tail;
   return *result;
 }

@@ -449,7 +449,7 @@ static struct ir_expr *lower_kind(struct promela_lower *l, const struct promela_
   case PROMELA_PRIORITY:
     return lower_new(l, IR_PRIORITY, e->span);
   case PROMELA_TIMEOUT:
-    return lower_new(l, l->process == NULL ? IR_STUCK : IR_TIMEOUT, e->span);
+    return lower_new(l, l->process == NULL && !l->in_creation ? IR_STUCK : IR_TIMEOUT, e->span);
   case PROMELA_NP:
     return lower_new(l, IR_NONPROGRESS, e->span);
   case PROMELA_NEG:

@@ -63,6 +63,7 @@ struct promela_lower {
   bool allows_c;       /* embedded C may run */
   bool has_c_macros;   /* it defines macros for the C compiler */
   uint32_t n_resolved; /* its pieces that know their variables (embedded.h) */
+  bool in_creation;    /* the initialisers that run when a process is created */
   bool initialising;   /* globals stand for their initial values */
   bool has_failed;
   bool unrevised;                  /* see language_options */

@@ -332,6 +332,7 @@ void lower_locals(struct promela_lower *l, struct lower_frame *frame) {
   const char **names = local_names(l, list);
   mark_starting(p, in_force);
   frame->home = ARENA_ARRAY(l->arena, list->n, struct lower_home);
+  l->in_creation = true;
   for (uint32_t i = 0; i < list->n; i++) {
     make_home(l, &o, &frame->home[i], list->at[i],
               nest_outside(names[i], in_force[i], list->at[i]->is_parameter));
@@ -340,6 +341,7 @@ void lower_locals(struct promela_lower *l, struct lower_frame *frame) {
     if (in_force[i])
       start_effects(l, list->at[i], &frame->home[i], &starts);
   }
+  l->in_creation = false;
   frame->process->variable = o.variables.at;
   frame->process->n_variables = o.variables.n;
   frame->process->start = starts.at;
