@@ -275,7 +275,7 @@ void diag_print(const struct diag *diag, FILE *out, bool color) {
       fprintf(out, "%u more %s not shown\n", diag->n[severity] - DIAG_MAX, names[severity]);
 }
 
-/* ---- for programs --------------------------------------------------------------------- */
+/* ---- for programs ---- */
 
 void diag_each(const struct diag *diag, void (*tell)(void *context, const struct diag_item *),
                void *context) {
@@ -317,7 +317,7 @@ void diag_print_lines(const struct diag *diag, FILE *out) {
   diag_each(diag, print_line, out);
 }
 
-/* ---- names ---------------------------------------------------------------------------- */
+/* ---- names ---- */
 
 /* Edits (insert, delete, replace, swap neighbours) from one name to the other:
  * the restricted Damerau-Levenshtein distance, three rows of the usual table. */

@@ -79,7 +79,7 @@ static struct sigaction former[GUARD_CRASHES], former_look;
 static pthread_key_t thread_key;
 static bool has_key;
 
-/* ---- handlers --------------------------------------------------------------------------- */
+/* ---- handlers ---- */
 
 static void leave_with(enum guard_crash crash) {
   struct guard *guard = mine.innermost;
@@ -135,7 +135,7 @@ static void on_look(int number, siginfo_t *info, void *context) {
     leave_with(GUARD_STOPPED);
 }
 
-/* ---- threads ---------------------------------------------------------------------------- */
+/* ---- threads ---- */
 
 static void start_timer(struct guard_thread *t) {
   struct sigevent event = {.sigev_notify = SIGEV_THREAD_ID, .sigev_signo = GUARD_LOOK};
@@ -221,7 +221,7 @@ static __attribute__((noinline)) void begin_round(void) {
   pthread_mutex_unlock(&lock);
 }
 
-/* ---- opening and closing ---------------------------------------------------------------- */
+/* ---- opening and closing ---- */
 
 typedef void handler(int, siginfo_t *, void *);
 
@@ -276,7 +276,7 @@ void guard_close(void) {
   pthread_mutex_unlock(&lock);
 }
 
-/* ---- calls ------------------------------------------------------------------------------ */
+/* ---- calls ---- */
 
 struct guard_stop guard_stop_by(struct guard_stop stop) {
   const struct guard_stop before = mine.stop;

@@ -37,7 +37,7 @@ uint32_t terminal_columns(FILE *stream) {
   return size.ws_col;
 }
 
-/* ---- folding ------------------------------------------------------------------------ */
+/* ---- folding ---- */
 
 static bool put(const struct terminal_fold *fold, const char *text, size_t n) {
   while (n > 0) {

@@ -10,7 +10,7 @@
 #include "base/sink.h"
 #include "search/frontier/frontier.h"
 
-/* ---- before the search ----------------------------------------------------------------- */
+/* ---- before the search ---- */
 
 static void set_options(struct attempt *a) {
   const struct option_value *v = a->plan->o->value;
@@ -66,7 +66,7 @@ bool attempt_open(struct attempt *a, const char **refusal) {
   return *refusal == NULL;
 }
 
-/* ---- the search -------------------------------------------------------------------- */
+/* ---- the search ---- */
 
 /* Of two results the one to report: an error, else the one with more states. Of two errors it
  * is the earlier one. */
@@ -199,7 +199,7 @@ bool attempt_search(struct attempt *a, bool is_tentative) {
   return runs.counts;
 }
 
-/* ---- after it ---------------------------------------------------------------------- */
+/* ---- after it ---- */
 
 void attempt_judge(struct attempt *a) {
   struct outcome *outcome = &a->outcome;

@@ -51,7 +51,7 @@ static uint64_t text_hash(const char *text) {
   return hash;
 }
 
-/* ---- the file ------------------------------------------------------------------------- */
+/* ---- the file ---- */
 
 static void put_head(struct checkpoint *c, struct sink *sink) {
   size_t n = strnlen(c->options, MOST_TEXT);
@@ -229,7 +229,7 @@ const char *checkpoint_keep_old(const struct checkpoint *c, struct arena *arena)
   return NULL;
 }
 
-/* ---- the options ---------------------------------------------------------------------- */
+/* ---- the options ---- */
 
 /* Cuts ",SECONDS" off the name of the file. */
 static const char *cut_seconds(char *text, double *seconds) {
@@ -329,7 +329,7 @@ static void open_part(struct checkpoint *c) {
     checkpoint_set_pass_part(&c->resumed, c->ranks->me, c->sink);
 }
 
-/* ---- searches that an earlier version may have got wrong -------------------------------- */
+/* ---- searches that an earlier version may have got wrong ---- */
 
 static bool has_provided(const struct ir_model *model) {
   for (uint32_t i = 0; i < model->n_processes; i++)
@@ -401,7 +401,7 @@ static void note_distrust(const struct checkpoint *c) {
             c->resume, c->distrusted);
 }
 
-/* ---- beginning a search ----------------------------------------------------------------- */
+/* ---- beginning a search ---- */
 
 const char *checkpoint_begin(struct checkpoint *c, const struct loaded *l,
                              const struct ts_shape *shape, struct search_options *search) {

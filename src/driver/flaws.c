@@ -19,7 +19,7 @@ bool flaws_accept_net(struct loaded *l) {
   return false;
 }
 
-/* ---- in a search ------------------------------------------------------------------------- */
+/* ---- in a search ---- */
 
 static void add(void *flaws, const uint8_t *state) {
   terminal_add(&((struct flaws *)flaws)->terminal, state);
@@ -61,7 +61,7 @@ const char *flaws_attach(struct flaws *f, const struct loaded *l,
   return words[asked];
 }
 
-/* ---- in a trail -------------------------------------------------------------------------- */
+/* ---- in a trail ---- */
 
 struct replay {
   const struct net_model *net;

@@ -60,7 +60,7 @@ bool job_refuse(struct job *job, const char *why) {
   return false;
 }
 
-/* ---- what is left to do ----------------------------------------------------------------- */
+/* ---- what is left to do ---- */
 
 enum search_limit job_stop(const struct job *job) {
   if (job->host_stops || clock_stop_requested())
@@ -102,7 +102,7 @@ bool job_reduces(const struct job *job, uint32_t task) {
   return !job->is_unreduced && (r->of_model != 0 || r->kind != NULL);
 }
 
-/* ---- before a search -------------------------------------------------------------------- */
+/* ---- before a search ---- */
 
 /* Tasks with the same reductions of the model share a variant, even if only some need the
  * facts for partial order reduction. */
@@ -273,8 +273,7 @@ static bool set_limits(struct job *job, const struct job_request *request, struc
   return why == NULL || job_refuse(job, why);
 }
 
-/* ---- after it -----------------------------------------------------------------------------
- */
+/* ---- after it ---- */
 
 /* An earlier violation with the same error of the system, or NULL. */
 static const struct attempt *same_violation(const struct job *job, const struct attempt *a) {

@@ -44,7 +44,7 @@ static uint64_t work_to(uint64_t states, const struct search_figures *figures) {
   return seen > states ? 0 : states - seen + 1;
 }
 
-/* ---- bounded searches ------------------------------------------------------------------- */
+/* ---- bounded searches ---- */
 
 static bool within_states(void *job, const struct search_figures *figures, uint64_t work,
                           uint64_t *due) {
@@ -82,7 +82,7 @@ static uint64_t search_inner(struct job *job, uint32_t task, enum plan_stage sta
   return work;
 }
 
-/* ---- the pauses of a main search -------------------------------------------------------- */
+/* ---- the pauses of a main search ---- */
 
 struct pauses {
   struct job *job;

@@ -68,8 +68,7 @@ static const char *nothing_to_ask(const struct plan *p, uint32_t n_claims) {
   return NULL;
 }
 
-/* ---- its methods -------------------------------------------------------------------------
- */
+/* ---- its methods ---- */
 
 static const struct engine *engine_of(const struct plan *p, const struct claim *claim) {
   const char *name = p->o->value[OPTION_CYCLES].text;
@@ -309,7 +308,7 @@ static const char *choose_tasks(struct plan *p) {
   return why;
 }
 
-/* ---- falling back to safety ------------------------------------------------------------ */
+/* ---- falling back to safety ---- */
 
 /* A command that is acceptable only with --property safety runs that way, with a warning,
  * unless one of its options is about liveness. */
@@ -347,7 +346,7 @@ const char *plan_choose(struct plan *p) {
   return NULL;
 }
 
-/* ---- a task ---------------------------------------------------------------------------- */
+/* ---- a task ---- */
 
 const struct claim *plan_claim(const struct plan *p, const struct plan_task *task,
                                const struct loaded *l) {

@@ -31,7 +31,7 @@ static const char *read_side(struct side *s, const struct plan *p, const struct 
   return s->methods.broken == NULL ? why : NULL; /* a broken rule shows as a difference */
 }
 
-/* ---- texts ------------------------------------------------------------------------------ */
+/* ---- texts ---- */
 
 static bool is_word(char c) {
   return isalnum((unsigned char)c) || c == '_';
@@ -73,7 +73,7 @@ static bool has_expression(const struct options *o, const struct option_given *g
   return false;
 }
 
-/* ---- methods ---------------------------------------------------------------------------- */
+/* ---- methods ---- */
 
 static bool same_order(const struct plan *p, const struct side *asked) {
   const struct search_order_options *a = &asked->search.order, *b = &p->search.order;
@@ -110,7 +110,7 @@ static bool same_reductions(const struct side *asked, const struct loaded *l,
          asked->loaded.reductions == l->reductions;
 }
 
-/* ---- what is checked -------------------------------------------------------------------- */
+/* ---- what is checked ---- */
 
 /* The properties of a command line, with those that the search checks in any case. */
 static uint64_t properties(const struct plan *p, const struct options *o) {

@@ -44,7 +44,7 @@ bool stages_apply(const struct options *o, const struct loaded *l) {
           gives_any(o, property, sizeof property / sizeof *property));
 }
 
-/* ---- reductions ------------------------------------------------------------------------- */
+/* ---- reductions ---- */
 
 static const char fairness[] = "--fairness";
 
@@ -124,7 +124,7 @@ struct stages_reductions stages_reductions(struct plan *p, const struct plan_tas
   return found;
 }
 
-/* ---- probes ----------------------------------------------------------------------------- */
+/* ---- probes ---- */
 
 bool stages_may_probe(const struct plan *p) {
   static const enum option prevents[] = {OPTION_ORDER, OPTION_CYCLES, OPTION_REDUCE,

@@ -74,7 +74,7 @@ static void note_unsearched(const struct job *job, struct outcome *outcome) {
     }
 }
 
-/* ---- the plan --------------------------------------------------------------------------- */
+/* ---- the plan ---- */
 
 static void add_obstacle(struct plan_report *report, struct plan_obstacle *list,
                          const struct plan_obstacle *o) {

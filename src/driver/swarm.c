@@ -54,7 +54,7 @@ uint32_t swarm_width(const struct search_options *options, const struct budget *
   return fit < 1 ? 1 : fit < threads ? (uint32_t)fit : threads;
 }
 
-/* ---- one run ---------------------------------------------------------------------------- */
+/* ---- one run ---- */
 
 static bool may_win(void *member, const struct search_figures *figures, uint64_t work,
                     uint64_t *due) {
@@ -123,7 +123,7 @@ static void make_run(void *swarm, uint32_t i) {
     continue;
 }
 
-/* ---- a wave ----------------------------------------------------------------------------- */
+/* ---- a wave ---- */
 
 static size_t block_bytes(const struct swarm *s) {
   return s->wave->options->summary == NULL ? 0 : s->wave->options->summary->bytes + APART;

@@ -34,7 +34,7 @@
 #include "ir/types.h"
 #include "ts/claim.h"
 
-/* ---- processes -------------------------------------------------------------- */
+/* ---- processes ---- */
 
 enum ir_location_flag {
   IR_COMMITTED = 1, /* while some process is here, only processes at such locations move */
@@ -383,7 +383,7 @@ void ir_add_variable(struct ir_model *, struct ir_variable *, struct ir_process 
  * that reads everything, with the mark where it holds. `what`: in messages, not copied. */
 void ir_add_acceptance(struct ir_model *, const char *what, struct span, struct ir_expr *);
 
-/* ---- hidden variables -------------------------------------------------------- */
+/* ---- hidden variables ---- */
 
 /* Whether an event may read a value of the global that an earlier event, or its
  * declaration, gave to it: then it must not be hidden. False is proved, true may be doubt. */
@@ -391,7 +391,7 @@ bool ir_is_carried(const struct ir_model *, const struct ir_variable *);
 /* Whether the expression may read the variable. */
 bool ir_is_read(const struct ir_expr *, const struct ir_variable *);
 
-/* ---- layout ------------------------------------------------------------------ */
+/* ---- layout ---- */
 
 /* Fills in the layout fields, and makes the part of the shape that follows from
  * it: variables, slots, components, lengths. Components: the globals (if any),
@@ -436,7 +436,7 @@ struct ir_cell {
 };
 struct ir_cell ir_channel_cell(const struct ir_channel *, uint32_t message, uint32_t field);
 
-/* ---- actions ------------------------------------------------------------------- */
+/* ---- actions ---- */
 
 /* An action of the system: an edge, or a pair of edges that shake hands (sender
  * first). A synchronous system has one action per edge, which never fires alone,

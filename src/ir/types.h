@@ -9,7 +9,7 @@
 
 struct ir_process;
 
-/* ---- types ---------------------------------------------------------------- */
+/* ---- types ---- */
 
 /* An integer type: the values that fit `bits` bits, two's complement if signed. */
 struct ir_type {
@@ -21,7 +21,7 @@ struct ir_type {
   const char *const *values;
 };
 
-/* ---- variables and channels ------------------------------------------------ */
+/* ---- variables and channels ---- */
 
 struct ir_variable {
   const char *name;
@@ -68,7 +68,7 @@ struct ir_channel {
   uint32_t data_offset, data_slot; /* message m, field f: see ir_channel_cell() */
 };
 
-/* ---- expressions ----------------------------------------------------------- */
+/* ---- expressions ---- */
 
 /* Values are 32-bit two's complement; overflow wraps.
  *
@@ -247,7 +247,7 @@ struct ir_operation {
   struct ir_expr *const *value;
 };
 
-/* ---- what is known of an expression ------------------------------------------------ */
+/* ---- what is known of an expression ---- */
 
 /* The value of an operator on constants (b is ignored where it has one operand). False: there
  * is none (division by zero, a shift by less than 0 or more than 31, no operator), so that it

@@ -37,7 +37,7 @@ static struct native_failure keep_reason(struct arena *arena, struct reason *rea
   return kept;
 }
 
-/* ---- going backward ---------------------------------------------------------------------- */
+/* ---- going backward ---- */
 
 static int32_t predecessors(const struct ts *ts, const uint8_t *state, uint32_t length,
                             struct ts_event *cursor, struct ts_batch *out) {
@@ -84,7 +84,7 @@ static const struct ts_code backward = {.predecessors = predecessors,
                                         .n_sources = n_sources,
                                         .undo = undo};
 
-/* ---- all --------------------------------------------------------------------------------- */
+/* ---- all ---- */
 
 static struct native *open_shape(struct ir_model *model, const struct ir_actions *actions,
                                  struct ts_shape *shape, const struct native_options *options,

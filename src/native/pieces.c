@@ -28,7 +28,7 @@ struct pieces {
   char *aborted; /* why the latest call that aborted did so; NULL: there is no uerror() */
 };
 
-/* ---- calls ------------------------------------------------------------------------------ */
+/* ---- calls ---- */
 
 struct calling {
   const struct pieces_table *table;
@@ -63,7 +63,7 @@ static uint32_t call(const struct ts_pieces *door, uint32_t piece, uint8_t *row,
   return crash != GUARD_FINE ? (uint32_t)crash : c.holds ? 0 : TS_PIECE_REFUSED;
 }
 
-/* ---- opening ---------------------------------------------------------------------------- */
+/* ---- opening ---- */
 
 static void pieces_close(void *context) {
   struct pieces *p = context;

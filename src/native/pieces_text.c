@@ -27,7 +27,7 @@ static void put_line(struct text *t, struct span span) {
     users_put_line(t, span.source->name, source_line(span.source, span.begin));
 }
 
-/* ---- variables -------------------------------------------------------------------------- */
+/* ---- variables ---- */
 
 /* Whether the member has the bytes of the row. */
 static bool is_alike(const struct ir_view *v) {
@@ -184,7 +184,7 @@ static void put_members(struct text *t, const struct ir_embedded *c,
     put_tracked(t, c, in);
 }
 
-/* ---- pieces ----------------------------------------------------------------------------- */
+/* ---- pieces ---- */
 
 static void put_user_text(struct text *t, const struct ir_piece *piece) {
   const uint32_t n = piece->number;
@@ -226,7 +226,7 @@ static void put_piece(struct text *t, const struct ir_embedded *c,
   text_puts(t, "  return 1;\n}\n");
 }
 
-/* ---- what is kept ----------------------------------------------------------------------- */
+/* ---- what is kept ---- */
 
 static const struct ir_view *view_of(const struct ir_embedded *c, const struct ir_kept *kept) {
   uint32_t i = 0;

@@ -11,7 +11,7 @@
 #include "search/rules_threads.h"
 #include "search/rules_traits.h"
 
-/* ---- conditions -------------------------------------------------------------------- */
+/* ---- conditions ---- */
 
 static bool no_method(const struct rules_case *c) {
   return c->search->order.kind == NULL || c->search->store.kind == NULL;
@@ -164,7 +164,7 @@ static bool deadlocks_without_states(const struct rules_case *c) {
   return (c->asked & RULES_DEADLOCKS) && (c->asked & RULES_RUNS_ONLY);
 }
 
-/* ---- the table --------------------------------------------------------------------- */
+/* ---- the table ---- */
 
 const struct rule rules[] = {
     {"no method", no_method, "a search needs an order and a store",

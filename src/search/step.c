@@ -23,7 +23,7 @@
 /* Kept out of the functions that are called for every state. */
 #define STEP_APART __attribute__((noinline, cold))
 
-/* ---- firing ------------------------------------------------------------------------ */
+/* ---- firing ---- */
 
 /* The initial states from *cursor on. */
 static STEP_APART bool fire_root(struct worker *w, struct open *open) {
@@ -245,7 +245,7 @@ void step_check_deadlock(struct worker *w, struct open *open) {
   batch->n = 0;
 }
 
-/* ---- asking ------------------------------------------------------------------------ */
+/* ---- asking ---- */
 
 uint32_t step_guess(struct worker *w, struct open_range *range) {
   struct rows *rows = range->rows;

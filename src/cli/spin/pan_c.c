@@ -175,7 +175,7 @@ int spin_generate(struct spin *s) {
   return fine ? 0 : SPIN_FAILED;
 }
 
-/* ---- in pan ----------------------------------------------------------------------------- */
+/* ---- in pan ---- */
 
 /* Two NULs follow the end. */
 static bool split_files(struct spin *s, const char *at, const char *end) {

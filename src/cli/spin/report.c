@@ -52,7 +52,7 @@ void spin_print_error(const struct outcome *outcome) {
   printf(" (at depth %u)\n", error->trail.n_events - error->trail.n_cycle);
 }
 
-/* ---- unreached statements --------------------------------------------------------------- */
+/* ---- unreached statements ---- */
 
 struct listing {
   const struct ts_notes *notes;
@@ -98,7 +98,7 @@ static void print_unreached(const struct outcome *outcome) {
   }
 }
 
-/* ---- the summary ------------------------------------------------------------------------ */
+/* ---- the summary ---- */
 
 /* Says why, unless an error is the reason. A cycle may end even a search that goes on after
  * errors. */

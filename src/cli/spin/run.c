@@ -29,7 +29,7 @@ struct run {
   const struct ts_action *action;   /* whose messages and output are being shown */
 };
 
-/* ---- steps ------------------------------------------------------------------------------ */
+/* ---- steps ---- */
 
 static bool shows(const struct run *r, enum spin_setting setting) {
   return spin_has(r->s, setting) && r->step >= r->skipped;
@@ -221,7 +221,7 @@ static void add_chart(struct spin *s, struct spin_words *words) {
   puts(".svg");
 }
 
-/* ---- replay ----------------------------------------------------------------------------- */
+/* ---- replay ---- */
 
 static bool show_trail(const struct shown *shown) {
   const struct search_error *error = shown->error;
@@ -281,7 +281,7 @@ int spin_replay(struct spin *s) {
   return status == 0 ? 0 : SPIN_FAILED;
 }
 
-/* ---- simulation ------------------------------------------------------------------------- */
+/* ---- simulation ---- */
 
 /* Until nothing can move, an error or the limit of -u. False if memory ran out. */
 static bool walk(struct run *r, struct expand *expand, bool *has_failed) {

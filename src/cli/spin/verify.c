@@ -26,7 +26,7 @@ struct verification {
   bool claim_is_formula, trace_accepts;
 };
 
-/* ---- what to search for ----------------------------------------------------------------- */
+/* ---- what to search for ---- */
 
 static const struct claim *named_claim(const struct ir_model *model, const char *name) {
   for (uint32_t i = 0; i < model->claims.n; i++) {
@@ -151,7 +151,7 @@ static bool choose_cycles(struct verification *v) {
   return true;
 }
 
-/* ---- the options of a search ------------------------------------------------------------ */
+/* ---- the options of a search ---- */
 
 /* --claim none would also switch off a trace. */
 static void add_property(struct verification *v, struct spin_words *words) {
@@ -227,7 +227,7 @@ static void add_store(struct spin *s, struct spin_words *words) {
              (unsigned long long)spin_table_bytes(s));
 }
 
-/* ---- searching -------------------------------------------------------------------------- */
+/* ---- searching ---- */
 
 static void say_written(const char *path) {
   fputs("pan: wrote ", stdout);

@@ -10,7 +10,7 @@
 
 #include <string.h>
 
-/* ---- making them ------------------------------------------------------------------------ */
+/* ---- making them ---- */
 
 void boxes_open(struct boxes *b, const struct ts_shape *shape) {
   b->shape = shape;
@@ -61,7 +61,7 @@ void boxes_free_slot(struct boxes *b, uint32_t slot, const struct values *values
   add_set(b, slot, values);
 }
 
-/* ---- two of them ------------------------------------------------------------------------ */
+/* ---- two of them ---- */
 
 static bool agree(struct boxes *b, uint32_t i, uint32_t k) {
   const uint64_t *x = row_of(b, i), *y = row_of(b, k);
@@ -116,7 +116,7 @@ static void add_both(struct boxes *b, uint32_t i, uint32_t k) {
   b->n_sets = n_sets;
 }
 
-/* ---- all of them ------------------------------------------------------------------------ */
+/* ---- all of them ---- */
 
 static uint64_t size_of(struct boxes *b, uint32_t i) {
   uint64_t n = 1;

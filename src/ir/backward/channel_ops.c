@@ -7,7 +7,7 @@
  */
 #include "ir/backward/walk.h"
 
-/* ---- channels -------------------------------------------------------------------------- */
+/* ---- channels ---- */
 
 /* The channel with that number; NULL: there is none. */
 static const struct ir_channel *channel_numbered(const struct walk *w, int32_t number) {
@@ -52,7 +52,7 @@ static bool are_same(const struct walk *w, const struct ir_channel *c, uint32_t 
   return true;
 }
 
-/* ---- sends ----------------------------------------------------------------------------- */
+/* ---- sends ---- */
 
 /* What is left to be known of a value that was cut to the field, and then as it says. False:
  * there is no such value. */
@@ -107,7 +107,7 @@ static void undo_send(struct walk *w, uint32_t k, const struct ir_channel *c) {
       take_out(w, k, c, i);
 }
 
-/* ---- receives -------------------------------------------------------------------------- */
+/* ---- receives ---- */
 
 /* What field i of the message is known to have been. */
 static struct temporary wanted(const struct walk *w, const struct small_step *step,

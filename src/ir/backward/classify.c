@@ -124,7 +124,7 @@ static bool is_solved(const struct manner *m, const struct ir_expr *e, uint32_t 
          is_solved(m, left ? e->a : e->b, bits, hole);
 }
 
-/* ---- steps ----------------------------------------------------------------------------- */
+/* ---- steps ---- */
 
 /* What was stored there cannot be seen where something was stored to it afterwards. */
 static struct seen seen_in(const struct manner *m, const struct ir_expr *target) {
@@ -184,7 +184,7 @@ static void undo_take(struct manner *m, const struct small_step *s) {
   }
 }
 
-/* ---- with instances -------------------------------------------------------------------- */
+/* ---- with instances ---- */
 
 /* The most values that this field has in a channel that it may be; NULL: in any. */
 static uint64_t values_of_field(const struct manner *m, const struct ir_channel *c,
@@ -305,7 +305,7 @@ static void undo_step(struct manner *m, const struct small_step *s) {
   }
 }
 
-/* ---- before the first step ------------------------------------------------------------- */
+/* ---- before the first step ---- */
 
 /* The parts of a guard that leave one value only. */
 static void hold(struct manner *m, const struct ir_expr *e) {

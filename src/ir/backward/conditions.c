@@ -3,7 +3,7 @@
  * process is stuck. */
 #include "ir/backward/paths.h"
 
-/* ---- what is asked --------------------------------------------------------------------- */
+/* ---- what is asked ---- */
 
 static struct ir_expr *new_expr(const struct ways *w, struct ir_expr e) {
   struct ir_expr *own = ARENA_NEW(w->arena, struct ir_expr);
@@ -68,7 +68,7 @@ bool ways_is_hard(const struct ir_expr *e) {
   return e != NULL && (apart_is_unseen(e) || small_steps_may_fail(e));
 }
 
-/* ---- partners of a handshake ----------------------------------------------------------- */
+/* ---- partners of a handshake ---- */
 
 /* A slot of one byte that no variable has. */
 static struct ir_expr *byte_at(const struct ways *w, uint32_t slot, uint32_t offset) {
@@ -159,7 +159,7 @@ static struct ir_expr *has_partner(const struct ways *w, uint32_t send) {
   return any;
 }
 
-/* ---- edges that are not executable ----------------------------------------------------- */
+/* ---- edges that are not executable ---- */
 
 /* Whether the operation can be done, as a condition; NULL: that is not known. */
 static struct ir_expr *can_be_done(const struct ways *w, const struct ir_process *p,

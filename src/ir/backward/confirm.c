@@ -48,7 +48,7 @@ void undo_with_each(struct walk *w, const struct ir_expr *e, undo_again *go_on, 
   }
 }
 
-/* ---- who lives ------------------------------------------------------------------------- */
+/* ---- who lives ---- */
 
 uint32_t undo_live(const struct walk *w) {
   const struct ir_model *m = w->u->model;
@@ -67,7 +67,7 @@ bool undo_lives(const struct walk *w, uint32_t process) {
   return w->u->seats->apart->seat[process].number < undo_live(w) && has_tag(w, process);
 }
 
-/* ---- forward again --------------------------------------------------------------------- */
+/* ---- forward again ---- */
 
 static uint32_t length_of(const struct walk *w) {
   const struct ir_model *m = w->u->model;
@@ -111,7 +111,7 @@ static void fire_long(struct walk *w) {
   bits_set(w->others, w->action);
 }
 
-/* ---- what was seen --------------------------------------------------------------------- */
+/* ---- what was seen ---- */
 
 static uint64_t hash_of(const uint64_t *record, uint32_t n) {
   uint64_t hash = 0;

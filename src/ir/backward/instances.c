@@ -13,7 +13,7 @@
 
 #include "ir/values/instance_steps.h"
 
-/* ---- chains ---------------------------------------------------------------------------- */
+/* ---- chains ---- */
 
 uint32_t undo_where(const struct walk *w, uint32_t process) {
   const struct ir_process *p = w->u->model->process[process];
@@ -106,7 +106,7 @@ void undo_last(struct walk *w, uint32_t action) {
     undo_edge(w, action);
 }
 
-/* ---- making it ------------------------------------------------------------------------- */
+/* ---- making it ---- */
 
 /* Whether an edge is executable wherever its process is there. */
 static bool is_always_executable(const struct ir_process *p, const struct ir_edge *e) {

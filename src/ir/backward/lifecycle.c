@@ -21,7 +21,7 @@ static bool may_be(const struct walk *w, uint32_t slot, int32_t value) {
   return holes_is(&w->row, slot) || holes_value(&w->row, slot) == value;
 }
 
-/* ---- what a new process has ------------------------------------------------------------- */
+/* ---- what a new process has ---- */
 
 /* Which of the channels of its own is kept in that element of a variable; TS_NONE: none. */
 static uint32_t handle_of(const struct walk *w, uint32_t seat, const struct ir_variable *v,
@@ -83,7 +83,7 @@ static bool is_new(struct walk *w, const struct small_step *step, uint32_t seat)
   return true;
 }
 
-/* ---- places ---------------------------------------------------------------------------- */
+/* ---- places ---- */
 
 /* Nobody lives there, after all. */
 static void clear_place(struct walk *w, uint32_t seat) {
@@ -161,7 +161,7 @@ void undo_run(struct walk *w, uint32_t k) {
     remove_process(w, k, seat);
 }
 
-/* ---- ends ------------------------------------------------------------------------------ */
+/* ---- ends ---- */
 
 /* Channel i of the process that ends in step k. */
 static const struct ir_channel *left_channel(const struct walk *w, uint32_t k, uint32_t i) {

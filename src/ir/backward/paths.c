@@ -17,7 +17,7 @@
 
 #include "ir/values/instance_steps.h"
 
-/* ---- which actions are taken ----------------------------------------------------------- */
+/* ---- which actions are taken ---- */
 
 static bool is_hidden(const struct small_step *step) {
   return step->kind == SMALL_STORE && step->expr->variable->is_hidden;
@@ -74,7 +74,7 @@ static bool is_taken(const struct ways *w, uint32_t action) {
          ways_condition(w, move, &asked);
 }
 
-/* ---- one way --------------------------------------------------------------------------- */
+/* ---- one way ---- */
 
 static void ask(struct making *m, const struct ir_expr *e) {
   if (e != NULL)
@@ -208,7 +208,7 @@ static bool add_way(struct ways *w) {
   return true;
 }
 
-/* ---- all ways -------------------------------------------------------------------------- */
+/* ---- all ways ---- */
 
 static bool go_on(struct ways *w, uint32_t action);
 
@@ -272,7 +272,7 @@ struct undo_ways undo_ways(const struct undo *u, uint32_t action) {
   return found;
 }
 
-/* ---- what has to be counted together --------------------------------------------------- */
+/* ---- what has to be counted together ---- */
 
 static uint32_t first_of(uint32_t *together, uint32_t action) {
   while (together[action] != action)

@@ -31,8 +31,7 @@ struct undo_ways undo_ways(const struct undo *, uint32_t action);
  * is asked as ir/backward/instances.c does it. Room for u->actions->n. */
 void undo_ways_together(const struct undo *, uint32_t *together);
 
-/* ---- conditions.c -------------------------------------------------------------------------
- */
+/* ---- conditions.c ---- */
 
 /* One last action, while its events are listed. */
 struct ways {

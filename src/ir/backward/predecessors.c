@@ -24,8 +24,7 @@
 
 #include <string.h>
 
-/* ---- undoing -------------------------------------------------------------------------------
- */
+/* ---- undoing ---- */
 
 /* Undoes the steps before number k, the last one first. */
 static void undo_before(struct walk *w, uint32_t k);
@@ -255,8 +254,7 @@ static void undo_action(struct walk *w, uint32_t action) {
   undo_before(w, w->steps->n);
 }
 
-/* ---- all actions ---------------------------------------------------------------------------
- */
+/* ---- all actions ---- */
 
 /* Room for a walk, on the stack. */
 struct room {

@@ -34,7 +34,7 @@ struct need {
   int32_t only;
 };
 
-/* ---- who may write what ----------------------------------------------------------------- */
+/* ---- who may write what ---- */
 
 static int32_t value_after(const struct walk *w, uint32_t slot) {
   return (int32_t)ts_value(&w->u->shape->slot[slot], w->after);
@@ -72,7 +72,7 @@ static void count_process(struct common *c, uint32_t p, int32_t more) {
       count_edge(c, actions->at[i].move->edge, more);
 }
 
-/* ---- what follows for the row ----------------------------------------------------------- */
+/* ---- what follows for the row ---- */
 
 /* Fills the slot if it is a hole; whether it has the value then. */
 static bool have(struct holes *row, uint32_t slot, int32_t value) {
@@ -120,7 +120,7 @@ static void with_each(struct common *c, const struct chosen *chosen, uint32_t sl
   }
 }
 
-/* ---- when all have an edge -------------------------------------------------------------- */
+/* ---- when all have an edge ---- */
 
 /* As the code of the model numbers it: a digit for each process counts its enabled edges. Where
  * a guard fails or the number is too large, the step is a model error whatever this says. */
@@ -161,7 +161,7 @@ static void fill(struct common *c, const struct chosen *chosen) {
   undo_fire(w);
 }
 
-/* ---- one edge --------------------------------------------------------------------------- */
+/* ---- one edge ---- */
 
 static bool is_last_store(const struct ir_edge *edge, uint32_t effect, uint32_t slot) {
   for (uint32_t i = effect + 1; i < edge->n_effects; i++) {
@@ -241,7 +241,7 @@ static void take_edge(struct common *c, const struct chosen *chosen) {
   }
 }
 
-/* ---- all -------------------------------------------------------------------------------- */
+/* ---- all ---- */
 
 /* Each edge of the next process. */
 static void choose(struct common *c, const struct chosen *before) {
@@ -286,7 +286,7 @@ void undo_common(struct walk *w, uint32_t action) {
   holes_take_back(&w->row, 0);
 }
 
-/* ---- without a state -------------------------------------------------------------------- */
+/* ---- without a state ---- */
 
 /* Each store has overwritten some value of one of its slots. */
 static uint64_t ways_of_edge(const struct undo *u, const struct ir_edge *edge) {

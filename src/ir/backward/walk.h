@@ -170,7 +170,7 @@ void undo_common(struct walk *, uint32_t action);
 /* The most rows that it fires, in whatever state. */
 uint64_t undo_common_ways(const struct undo *);
 
-/* ---- with instances ---------------------------------------------------------------- */
+/* ---- with instances ---- */
 
 /* Makes the model, its actions, steps and seats; `reached`: for states that can be reached
  * only. */

@@ -25,7 +25,7 @@ static struct deed deed_of(const struct evaluation *e, const struct ir_edge *edg
   return deed;
 }
 
-/* ---- messages ------------------------------------------------------------------------- */
+/* ---- messages ---- */
 
 static uint32_t count(const struct evaluation *e, const struct ts_channel *c) {
   return (uint32_t)ts_value(&e->shape->slot[c->count], e->state);
@@ -94,7 +94,7 @@ static const char *send(struct arena *arena, const struct evaluation *e,
                       n == 1 ? "" : "s");
 }
 
-/* ---- handshakes ----------------------------------------------------------------------- */
+/* ---- handshakes ---- */
 
 struct partner {
   const char *name; /* of who waits for the other half; NULL: nobody does */

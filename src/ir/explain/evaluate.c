@@ -3,7 +3,7 @@
 
 #include "ir/model/static_value.h"
 
-/* ---- processes ------------------------------------------------------------------------ */
+/* ---- processes ---- */
 
 const struct ir_seat *evaluate_seat(const struct ir_model *m, const struct ts_shape *shape,
                                     const uint8_t *state, uint32_t number) {
@@ -59,7 +59,7 @@ static const struct ir_seat *other_seat(const struct evaluation *e, const struct
   return NULL;
 }
 
-/* ---- variables ------------------------------------------------------------------------ */
+/* ---- variables ---- */
 
 static uint32_t slot_of(const struct evaluation *e, const struct ir_expr *x,
                         const struct ir_seat *seat) {
@@ -95,7 +95,7 @@ static struct ir_value at_slot(const struct evaluation *e, uint32_t slot) {
                          : value_known((int32_t)ts_value(&e->shape->slot[slot], e->state));
 }
 
-/* ---- channels ------------------------------------------------------------------------- */
+/* ---- channels ---- */
 
 uint32_t evaluate_channel(const struct evaluation *e, const struct ir_expr *number) {
   const struct ir_value value = evaluate(e, number);
@@ -141,7 +141,7 @@ static struct ir_value polled(const struct evaluation *e, const struct ir_operat
   return value_known(0);
 }
 
-/* ---- all ------------------------------------------------------------------------------ */
+/* ---- all ---- */
 
 static struct ir_value leaf(const void *context, const struct ir_expr *x) {
   const struct evaluation *e = context;
@@ -185,7 +185,7 @@ struct ir_value evaluate(const struct evaluation *e, const struct ir_expr *x) {
   return value_of(x, leaf, e);
 }
 
-/* ---- what fails ----------------------------------------------------------------------- */
+/* ---- what fails ---- */
 
 /* Whether the operands have values, but the operator has none for them. */
 static bool fails_itself(const struct evaluation *e, const struct ir_expr *x) {

@@ -136,7 +136,7 @@ static const char *fault(const struct ts_explain *x, const uint8_t *before,
   return failing_values(x, before, part, arena);
 }
 
-/* ---- what there is to check ------------------------------------------------------------ */
+/* ---- what there is to check ---- */
 
 static int by_place(const void *a, const void *b) {
   const struct span *x = a, *y = b;

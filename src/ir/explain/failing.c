@@ -19,7 +19,7 @@ struct replay {
   uint32_t n_passed; /* 0: none is under way */
 };
 
-/* ---- doing ---------------------------------------------------------------------------- */
+/* ---- doing ---- */
 
 /* A value as it is kept: cut to the bits of the slot. */
 static void put(struct replay *r, uint32_t slot, int32_t value) {
@@ -80,7 +80,7 @@ static bool send(struct replay *r, const struct ir_operation *o, const struct ts
   return true;
 }
 
-/* ---- handshakes ----------------------------------------------------------------------- */
+/* ---- handshakes ---- */
 
 static bool pass(struct replay *r, const struct ir_operation *o, const struct ts_channel *c) {
   if (o->n_values != c->n_fields)
@@ -124,7 +124,7 @@ static bool do_operation(struct replay *r, const struct ir_edge *edge) {
                                   : receive(r, edge->operation, c, n);
 }
 
-/* ---- what fails ----------------------------------------------------------------------- */
+/* ---- what fails ---- */
 
 /* Whether something in the span is at the place of the fault. */
 static bool is_there(const struct replay *r, struct span span) {

@@ -18,7 +18,7 @@ const char *reason_text(struct arena *arena, const struct ir_expr *x) {
              : ir_expr_text(arena, x);
 }
 
-/* ---- values --------------------------------------------------------------------------- */
+/* ---- values ---- */
 
 /* NULL: none is known. */
 static const struct ir_type *type_of(const struct ir_expr *x) {
@@ -105,7 +105,7 @@ const char *reason_values(struct arena *arena, const struct evaluation *e,
   return v.text;
 }
 
-/* ---- conditions ----------------------------------------------------------------------- */
+/* ---- conditions ---- */
 
 static bool is_comparison(const struct ir_expr *x) {
   return x->kind >= IR_LT && x->kind <= IR_NE;
@@ -170,7 +170,7 @@ const char *reason_condition(struct arena *arena, const struct evaluation *e,
                       reason_condition(arena, e, x->b));
 }
 
-/* ---- failures ------------------------------------------------------------------------- */
+/* ---- failures ---- */
 
 const char *reason_number(struct arena *arena, const struct evaluation *e,
                           const struct ir_expr *x) {

@@ -27,7 +27,7 @@ struct layout {
 
 static const struct ir_type any_type = {.name = "int32", .bits = 32, .is_signed = true};
 
-/* ---- counting ---------------------------------------------------------------- */
+/* ---- counting ---- */
 
 static bool in_vector(const struct ir_variable *v) {
   return !v->is_const && v->length > 0;
@@ -77,7 +77,7 @@ static bool count_all(const struct ir_model *m, uint64_t *slots, uint64_t *varia
   return *slots <= TS_MAX_BYTES;
 }
 
-/* ---- placing ------------------------------------------------------------------- */
+/* ---- placing ---- */
 
 /* Room for `n` slots of one variable at the next free bytes. */
 static struct ts_variable *place_variable(struct layout *l, const char *name,
@@ -192,7 +192,7 @@ static void place_channel(struct layout *l, struct ir_channel *c) {
   close_component(l, c->name, first, offset);
 }
 
-/* ---- the shape -------------------------------------------------------------------- */
+/* ---- the shape ---- */
 
 static const struct ts_property *properties(struct layout *l) {
   const struct ir_model *m = l->model;

@@ -41,7 +41,7 @@ struct way {
   uint32_t *table, table_size; /* of nodes, by hash; node + 1 */
 };
 
-/* ---- what is tracked ----------------------------------------------------------------- */
+/* ---- what is tracked ---- */
 
 static uint32_t index_of(const struct way *w, const struct ir_variable *v) {
   uint32_t i = 0;
@@ -117,7 +117,7 @@ static void find_tracked(struct way *w, const struct follow_globals *globals) {
   }
 }
 
-/* ---- values -------------------------------------------------------------------------- */
+/* ---- values ---- */
 
 struct knowledge {
   const struct way *way;
@@ -146,7 +146,7 @@ static void assign(const struct way *w, struct node *n, const struct ir_expr *ta
     n->value[i] = value_fitting(v, target->variable->type);
 }
 
-/* ---- nodes --------------------------------------------------------------------------- */
+/* ---- nodes ---- */
 
 static uint64_t hash_of(const struct way *w, const struct node *n) {
   uint64_t h = n->location * UINT64_C(0x9E3779B97F4A7C15) + n->runs;
@@ -213,7 +213,7 @@ static void add_node(struct way *w, const struct node *n) {
   w->table[i] = w->nodes.n;
 }
 
-/* ---- runs ---------------------------------------------------------------------------- */
+/* ---- runs ---- */
 
 void follow_join(struct arena *arena, struct ir_value **all, const struct ir_value *one,
                  uint32_t n) {
@@ -255,7 +255,7 @@ static void note_run(struct way *w, struct node *n, const struct ir_effect *e) {
     w->out->most = n->runs;
 }
 
-/* ---- edges --------------------------------------------------------------------------- */
+/* ---- edges ---- */
 
 static void forget_views(const struct way *w, struct node *n, const struct ir_piece *piece) {
   for (uint32_t i = 0; i < piece->n_views; i++) {
@@ -324,7 +324,7 @@ static bool may_block(const struct way *w, const struct node *n) {
   return true;
 }
 
-/* ---- all of it ----------------------------------------------------------------------- */
+/* ---- all of it ---- */
 
 static struct ir_value begins_with(const struct way *w, const struct ir_variable *v) {
   struct ir_value initial = value_known(v->initial != NULL ? v->initial[0] : 0);

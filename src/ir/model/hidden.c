@@ -33,7 +33,7 @@ static bool may_be_it(const struct question *q, const struct ir_expr *e) {
          (e->kind == IR_ELEMENT && e->variable == q->variable && e->a->kind != IR_CONST);
 }
 
-/* ---- reads ------------------------------------------------------------------------ */
+/* ---- reads ---- */
 
 static bool operation_reads(const struct question *q, const struct ir_operation *o);
 
@@ -91,7 +91,7 @@ static bool effect_reads(const struct question *q, const struct ir_effect *f) {
   return any || (f->kind == IR_RUN && start_reads(q, f->process));
 }
 
-/* ---- steps ------------------------------------------------------------------------ */
+/* ---- steps ---- */
 
 enum outcome { STALE, WRITTEN, READ };
 
@@ -142,7 +142,7 @@ static bool gives_control(const struct ir_model *m, const struct ir_edge *e) {
          m->channel[c->value - 1]->capacity == 0;
 }
 
-/* ---- processes -------------------------------------------------------------------- */
+/* ---- processes ---- */
 
 /* Marks where the value of an earlier event may still be there: where events begin. */
 static void mark_begins(const struct ir_model *m, const struct ir_process *p, bool *stale) {

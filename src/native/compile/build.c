@@ -50,7 +50,7 @@ static struct unit unit_of(const struct build *build) {
   return (struct unit){.text = build->source.at, .symbol = "cairn_code", .abi = TS_ABI};
 }
 
-/* ---- shared by both ways ------------------------------------------------------- */
+/* ---- shared by both ways ---- */
 
 /* Waits up to `seconds`; true when the work should end. */
 static bool stop(void *context, double seconds) {
@@ -150,7 +150,7 @@ static bool use_cc(struct build *build, struct reason *why) {
   return done;
 }
 
-/* ---- in the background --------------------------------------------------------- */
+/* ---- in the background ---- */
 
 /* The search needs memory more than speed: the compiler runs only where at least
  * as much stays free as it may take. */
@@ -188,7 +188,7 @@ static void start_thread(struct build *build) {
     budget_return(build->budget, BUDGET_CODE, BUILD_STACK);
 }
 
-/* ---- opening ------------------------------------------------------------------- */
+/* ---- opening ---- */
 
 static bool open_tcc(struct build *build, struct reason *why) {
   const struct unit unit = unit_of(build);

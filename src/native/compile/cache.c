@@ -62,7 +62,7 @@ static void name_of(struct cache_key key, char name[CACHE_NAME]) {
            (unsigned long long)key.half[0]);
 }
 
-/* ---- the folder -------------------------------------------------------------- */
+/* ---- the folder ---- */
 
 static bool only_ours(const struct stat *status) {
   return status->st_uid == geteuid() && (status->st_mode & (S_IWGRP | S_IWOTH)) == 0;
@@ -120,7 +120,7 @@ void cache_close(struct cache *cache) {
   budget_free(cache->budget, BUDGET_CODE, cache, sizeof *cache);
 }
 
-/* ---- reading ----------------------------------------------------------------- */
+/* ---- reading ---- */
 
 /* Cuts the trailer off the bytes from `begin` on, if it fits them. */
 static bool verify(struct text *object, size_t begin, struct cache_key key) {
@@ -158,7 +158,7 @@ bool cache_get(struct cache *cache, struct cache_key key, struct text *object) {
   return good;
 }
 
-/* ---- writing ----------------------------------------------------------------- */
+/* ---- writing ---- */
 
 static bool write_file(int fd, struct cache_key key, const struct text *object) {
   struct trailer trailer = {.magic = CACHE_MAGIC, .bytes = object->length};

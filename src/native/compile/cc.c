@@ -61,7 +61,7 @@ struct cc_limits cc_limits_for(size_t text_bytes) {
                             .memory_bytes = ((uint64_t)128 << 20) + kilobytes * (512 << 10)};
 }
 
-/* ---- finding ----------------------------------------------------------------- */
+/* ---- finding ---- */
 
 static bool is_program(const char *path, struct stat *status) {
   return stat(path, status) == 0 && S_ISREG(status->st_mode) && access(path, X_OK) == 0;
@@ -177,7 +177,7 @@ const struct text *cc_identity(const struct cc *cc) {
   return &cc->identity;
 }
 
-/* ---- compiling --------------------------------------------------------------- */
+/* ---- compiling ---- */
 
 extern char **environ;
 

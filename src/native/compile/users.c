@@ -26,7 +26,7 @@ void users_put_line(struct text *text, const char *path, uint32_t line) {
   text_puts(text, "\"\n");
 }
 
-/* ---- compiling -------------------------------------------------------------------------- */
+/* ---- compiling ---- */
 
 static bool stop(void *context, double seconds) {
   (void)context;
@@ -110,7 +110,7 @@ const void *users_symbol(const struct users_code *code) {
   return code->cc.symbol != NULL ? code->cc.symbol : code->tcc.symbol;
 }
 
-/* ---- mistakes --------------------------------------------------------------------------- */
+/* ---- mistakes ---- */
 
 /* The number that ends before *at, with what parts it from the rest; 0: there is none. */
 static uint32_t number_before(const char *text, const char **at) {

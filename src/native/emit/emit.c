@@ -74,7 +74,7 @@ static void print_offsets(struct text *out, const struct ir_model *m) {
   text_puts(out, "};\n\n");
 }
 
-/* ---- the initial state ------------------------------------------------------------- */
+/* ---- the initial state ---- */
 
 static void set_variable(uint8_t *row, const struct ir_variable *v) {
   uint32_t bytes = ir_type_bytes(v->type);
@@ -105,7 +105,7 @@ static void emit_initial(struct emit *e) {
             "{\n  memcpy(row, first_state, LENGTH);\n  return LENGTH;\n}\n");
 }
 
-/* ---- properties ---------------------------------------------------------------------- */
+/* ---- properties ---- */
 
 static void emit_violated(struct emit *e) {
   emit_line(e, "\nstatic uint32_t violated(const struct ts *ts, const uint8_t *s, uint32_t "
@@ -241,7 +241,7 @@ static void emit_measure(struct emit *e) {
   emit_line(e, "}");
 }
 
-/* ---- the whole --------------------------------------------------------------------------- */
+/* ---- the whole ---- */
 
 static void print_all(struct emit *e, struct text *out) {
   const struct ts_shape *shape = e->shape;

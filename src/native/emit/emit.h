@@ -141,12 +141,12 @@ struct emit {
 extern const char emit_abi_text[], emit_common_text[], emit_plain_text[], emit_machine_text[],
     emit_rendezvous_text[];
 
-/* ---- runtime_text.c --------------------------------------------------------- */
+/* ---- runtime_text.c ---- */
 
 /* Of an embedded text what is used (enum emit_helper). */
 void emit_embedded(struct text *, const char *text, unsigned used);
 
-/* ---- text.c ------------------------------------------------------------- */
+/* ---- text.c ---- */
 
 void emit_line(struct emit *, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* Puts a short line in front of what was printed since `at`. */
@@ -168,7 +168,7 @@ void emit_count_name(struct text *, const struct ir_channel *);
 void emit_edge_comment(struct emit *, const char *role, const struct ir_process *,
                        const struct ir_edge *);
 
-/* ---- tables.c --------------------------------------------------------------- */
+/* ---- tables.c ---- */
 
 uint32_t emit_fault(struct emit *, const void *key, enum emit_use, struct span,
                     const char *message);
@@ -176,7 +176,7 @@ uint32_t emit_truncation(struct emit *, const void *key, struct span);
 /* The number of a constant table; prints it when first asked. */
 uint32_t emit_table(struct emit *, const struct ir_variable *);
 
-/* ---- checks.c ----------------------------------------------------------------- */
+/* ---- checks.c ---- */
 
 /* Moves the expression that begins at `from` into a temporary; it reads its name
  * from then on. */
@@ -196,7 +196,7 @@ const char *emit_cell_end(uint32_t bytes, bool is_signed);
 void emit_mark_written(struct emit *, uint32_t slot);
 const char *emit_base(const struct emit *, const struct emit_context *, uint32_t slot);
 
-/* ---- expr.c ------------------------------------------------------------------ */
+/* ---- expr.c ---- */
 
 /* Appends an expression to `expr`. As an operand it is bracketed where needed; a
  * truth is an expression whose value is only asked to be zero or not. */
@@ -213,7 +213,7 @@ void emit_spill_operand(struct emit *, const struct emit_context *, const struct
 /* An index for `length` elements, checked, as an operand in `expr`. */
 void emit_index(struct emit *, const struct emit_context *, const struct ir_expr *reference);
 
-/* ---- write.c ------------------------------------------------------------------- */
+/* ---- write.c ---- */
 
 /* Begins the effects of an event: nothing is written yet. */
 void emit_begin_event(struct emit *);
@@ -238,7 +238,7 @@ void emit_fit(struct emit *, size_t from, struct ir_range, const struct ir_type 
               const void *key, struct span);
 void emit_assign(struct emit *, const struct emit_context *, const struct ir_effect *);
 
-/* ---- c_calls.c -------------------------------------------------------------------- */
+/* ---- c_calls.c ---- */
 
 /* In a function that has `ts`: tells `run` where C text is called, if the model has any. */
 void emit_know_pieces(struct emit *, const char *run);
@@ -247,14 +247,13 @@ void emit_piece(struct emit *, const struct emit_context *, const struct ir_piec
                 const char *row, const char *value);
 void emit_c_code(struct emit *, const struct emit_context *, const struct ir_effect *);
 
-/* ---- effect.c ------------------------------------------------------------------- */
+/* ---- effect.c ---- */
 
 void emit_effects(struct emit *, const struct emit_context *, const struct ir_edge *);
 void emit_effect_list(struct emit *, const struct emit_context *, const struct ir_effect *,
                       uint32_t n);
 
-/* ---- models with instances ----------------------------------------------------------------
- */
+/* ---- models with instances ---- */
 
 /* process_expr.c */
 uint32_t emit_special(struct emit *, const struct emit_context *, const struct ir_expr *);
@@ -361,7 +360,7 @@ void emit_before(struct emit *, struct undo *);
 /* instances.c: the same of models with instances. */
 void emit_before_seats(struct emit *, struct undo *);
 
-/* ---- event.c, sync.c --------------------------------------------------------- */
+/* ---- event.c, sync.c ---- */
 
 void emit_process(struct emit *, const struct ir_process *);
 void emit_successors(struct emit *);

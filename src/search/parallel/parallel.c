@@ -26,7 +26,7 @@ enum {
   CACHE_PART = 16     /* of the room that the tree leaves: states expanded in one round */
 };
 
-/* ---- saving ---------------------------------------------------------------------------- */
+/* ---- saving ---- */
 
 #define FIELD(...) RECORD_FIELD(struct team_progress, __VA_ARGS__)
 static const struct record_field progress_fields[] = {
@@ -67,7 +67,7 @@ static void save(struct search *whole, struct sink *sink) {
     partition_save(t->partition[i], sink);
 }
 
-/* ---- opening --------------------------------------------------------------------------- */
+/* ---- opening ---- */
 
 /* What can be divided, whether or not the system's compiler is running now. */
 static uint64_t memory_left(const struct budget *budget) {
@@ -190,7 +190,7 @@ static void close_team(struct team *t) {
   array_free(budget, BUDGET_OPEN, t->level_end, t->ends_room * sizeof *t->level_end);
 }
 
-/* ---- searching ------------------------------------------------------------------------- */
+/* ---- searching ---- */
 
 /* Keeps an entry to spare, for the states beyond the last level. */
 static bool make_room_for_level(struct team *t) {

@@ -11,7 +11,7 @@
 #include "base/array.h"
 #include "base/clock.h"
 
-/* ---- storing --------------------------------------------------------------------------- */
+/* ---- storing ---- */
 
 static void hear(struct partition *p, enum wire_note kind, uint64_t value) {
   (kind < WIRE_KEEPS ? waiting_hear : caching_hear)(p, kind, value);
@@ -116,7 +116,7 @@ void round_store(struct partition *p) {
   wire_end_notes(p);
 }
 
-/* ---- expanding ------------------------------------------------------------------------- */
+/* ---- expanding ---- */
 
 static void tag_accepting(struct partition *p, const struct open *open, uint32_t from) {
   const struct ts *ts = p->search.ts;

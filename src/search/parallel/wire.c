@@ -70,7 +70,7 @@ uint32_t wire_owner(const struct team *t, const uint8_t *row, uint64_t raw) {
   return owner_by(t->mask == NULL ? raw : wire_key(t, row), t->transport.n);
 }
 
-/* ---- sending ------------------------------------------------------------------------- */
+/* ---- sending ---- */
 
 void wire_begin(struct partition *p) {
   const struct transport *transport = &p->team->transport;
@@ -166,7 +166,7 @@ void wire_end(struct partition *p, uint64_t newest) {
   p->status->load += p->at.rows;
 }
 
-/* ---- receiving ----------------------------------------------------------------------- */
+/* ---- receiving ---- */
 
 /* Appends rows to `arrived` until it is full, PREFETCHED at most. It has a row to spare, for
  * copy(). */

@@ -61,7 +61,7 @@ static struct claim_cube opposite(struct claim_cube cube) {
   return (struct claim_cube){cube.no, cube.yes};
 }
 
-/* ---- edges ------------------------------------------------------------------------------ */
+/* ---- edges ---- */
 
 static void push_edge(struct claiming *c, const struct reached *r, uint32_t to,
                       uint64_t marks) {
@@ -265,7 +265,7 @@ static void expand(struct claiming *c, const struct flow_node *node, const struc
   }
 }
 
-/* ---- a never claim ---------------------------------------------------------------------- */
+/* ---- a never claim ---- */
 
 static void make_edges(struct claiming *c, struct claim *claim) {
   const struct flow *f = &c->frame->flow;
@@ -340,7 +340,7 @@ static const char *make_never(struct promela_lower *l, struct lower_frame *frame
   return c.why;
 }
 
-/* ---- all -------------------------------------------------------------------------------- */
+/* ---- all ---- */
 
 /* Whether somebody asks for this claim or formula. */
 static bool is_chosen(const struct language_options *o, const char *name) {

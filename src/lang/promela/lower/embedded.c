@@ -16,7 +16,7 @@
 
 enum { MOST_INCLUDED = 40 }; /* files in files */
 
-/* ---- identifiers ------------------------------------------------------------------------ */
+/* ---- identifiers ---- */
 
 static bool is_letter(char c) {
   return isalnum((unsigned char)c) || c == '_';
@@ -76,7 +76,7 @@ static bool member_after(const struct embedded_word *w, const char *link,
   return embedded_next_word(member);
 }
 
-/* ---- names ------------------------------------------------------------------------------ */
+/* ---- names ---- */
 
 /* Pname, as Spin writes it: the name after "P", and Pinit. */
 static bool is_frame(const struct embedded_word *w, const struct lower_frame *f) {
@@ -119,8 +119,7 @@ static void scan(const struct promela_lower *l, const char *text, const struct n
   }
 }
 
-/* ---- before there are variables ------------------------------------------------------------
- */
+/* ---- before there are variables ---- */
 
 static void note_global(void *context, const struct ir_process *process,
                         const struct embedded_word *member) {
@@ -289,7 +288,7 @@ void lower_note_parts(struct promela_lower *l) {
       lower_note_c(l, l->model->c_parts.at[i].text[k], l->model->c_parts.at[i].span);
 }
 
-/* ---- pieces ----------------------------------------------------------------------------- */
+/* ---- pieces ---- */
 
 const struct ir_piece *lower_piece(struct promela_lower *l, const char *text,
                                    const char *precondition, struct span span,

@@ -10,7 +10,7 @@
 
 #include <string.h>
 
-/* ---- atoms ------------------------------------------------------------------------------ */
+/* ---- atoms ---- */
 
 static bool same(const struct ir_expr *a, const struct ir_expr *b) {
   if (a == b)
@@ -98,7 +98,7 @@ bool lower_atom(struct promela_lower *l, const struct promela_expr *e, uint32_t 
   return lower_atom_of(l, atom_text(l, e, condition), condition, first, cube, many);
 }
 
-/* ---- formulas --------------------------------------------------------------------------- */
+/* ---- formulas ---- */
 
 struct reading {
   struct promela_lower *l;

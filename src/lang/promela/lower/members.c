@@ -12,7 +12,7 @@
 
 static const struct ir_type byte_of_c = {.name = "byte", .bits = 8, .is_signed = false};
 
-/* ---- text of declarations --------------------------------------------------------------- */
+/* ---- text of declarations ---- */
 
 static void put(struct promela_lower *l, const char *text, struct span span) {
   *ARENA_PUSH(l->arena, &l->ir.embedded->parts) = (struct ir_part){text, span};
@@ -51,7 +51,7 @@ static void declare_member(struct promela_lower *l, const struct promela_variabl
   put_own(l, arena_printf(l->arena, "  %s %s%s%s;\n", type, v->name, length, bits));
 }
 
-/* ---- views ------------------------------------------------------------------------------ */
+/* ---- views ---- */
 
 struct place {
   const char *path, *root;
@@ -101,7 +101,7 @@ static void add_views(struct promela_lower *l, const struct lower_home *home, st
     }
 }
 
-/* ---- what C keeps in the state ---------------------------------------------------------- */
+/* ---- what C keeps in the state ---- */
 
 static struct ir_variable *new_bytes(struct promela_lower *l, const char *name,
                                      struct span span) {
@@ -205,7 +205,7 @@ static void add_track(struct promela_lower *l, const struct promela_c_part *part
                                                                   .is_unmatched = unmatched};
 }
 
-/* ---- the whole -------------------------------------------------------------------------- */
+/* ---- the whole ---- */
 
 static void put_parts(struct promela_lower *l, enum promela_c_kind kind) {
   for (uint32_t i = 0; i < l->model->c_parts.n; i++) {

@@ -56,7 +56,7 @@ struct promela_call {
   uint32_t n_arguments;
 };
 
-/* ---- types ------------------------------------------------------------------- */
+/* ---- types ---- */
 
 enum promela_base {
   PROMELA_BIT,      /* also bool; 0 and 1 */
@@ -105,7 +105,7 @@ struct promela_struct {
   struct promela_variables fields;
 };
 
-/* ---- variables and channels ------------------------------------------------------ */
+/* ---- variables and channels ---- */
 
 /* `[capacity] of { types }`. Each channel variable (each element of an array, each
  * struct that holds one, each instance of a proctype) makes a channel of its own.
@@ -152,7 +152,7 @@ struct promela_variable {
   struct promela_channel *channel;
 };
 
-/* ---- expressions -------------------------------------------------------------------- */
+/* ---- expressions ---- */
 
 /*  kind          operands             value (32 bits, signed)
  *  CONST         value, symbol        a number, true, skip; of an mtype name: its number
@@ -273,7 +273,7 @@ struct promela_expr {
   const char *text, *precondition;
 };
 
-/* ---- statements ----------------------------------------------------------------------- */
+/* ---- statements ---- */
 
 /*  kind          parts                 meaning
  *  EXPR          a                     waits until a is not 0 (skip is `1`; run is here)
@@ -402,8 +402,7 @@ struct promela_label {
   uint32_t flow; /* its place in the list of the automaton's labels, plus one */
 };
 
-/* ---- proctypes and what else a model has --------------------------------------------------
- */
+/* ---- proctypes and what else a model has ---- */
 
 enum promela_process_kind {
   PROMELA_PROCTYPE,

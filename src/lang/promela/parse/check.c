@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-/* ---- expressions ---------------------------------------------------------------- */
+/* ---- expressions ---- */
 
 static bool check_list(struct promela_parser *p, const struct promela_exprs *list) {
   for (uint32_t i = 0; i < list->n; i++)
@@ -35,7 +35,7 @@ bool promela_check_value(struct promela_parser *p, const struct promela_expr *e,
   return check_list(p, &e->arguments);
 }
 
-/* ---- statements ------------------------------------------------------------------ */
+/* ---- statements ---- */
 
 /* A number, or one with a sign. */
 static bool is_number(const struct promela_expr *e, int64_t *value) {
@@ -159,7 +159,7 @@ bool promela_check_stmt(struct promela_parser *p, const struct promela_stmt *stm
   return true;
 }
 
-/* ---- the model ------------------------------------------------------------------------ */
+/* ---- the model ---- */
 
 void promela_check_model(struct promela_parser *p) {
   uint64_t n_active = 0;

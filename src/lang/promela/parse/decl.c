@@ -12,7 +12,7 @@ struct declaration {
   struct promela_variables *into;
 };
 
-/* ---- initial values --------------------------------------------------------------- */
+/* ---- initial values ---- */
 
 /* { expr {, expr} } */
 static bool parse_list(struct promela_parser *p, struct promela_variable *variable) {
@@ -87,7 +87,7 @@ static bool parse_initial(struct promela_parser *p, const struct declaration *d,
   return check_mtype(p, variable, variable->initial);
 }
 
-/* ---- declarators ---------------------------------------------------------------------- */
+/* ---- declarators ---- */
 
 /* [ constant ] after the name */
 static bool parse_length(struct promela_parser *p, const struct declaration *d,

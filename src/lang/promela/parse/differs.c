@@ -6,7 +6,7 @@
 #include "lang/promela/parse/parser.h"
 #include "lang/promela/parse/remark.h"
 
-/* ---- elements of bit arrays --------------------------------------------------------- */
+/* ---- elements of bit arrays ---- */
 
 static bool is_bit_or_less(const struct promela_expr *e) {
   int32_t value;
@@ -24,7 +24,7 @@ static void note_bit_array(struct promela_parser *p, const struct promela_stmt *
                  NULL);
 }
 
-/* ---- receives into what the channel, an eval or an index depends on --------------------- */
+/* ---- receives into what the channel, an eval or an index depends on ---- */
 
 static bool mentions(const struct promela_expr *e, const struct promela_variable *v) {
   if (e == NULL)
@@ -67,7 +67,7 @@ static void note_receive(struct promela_parser *p, const struct promela_stmt *st
   }
 }
 
-/* ---- labels first in an option --------------------------------------------------------- */
+/* ---- labels first in an option ---- */
 
 /* Also of a block that the option begins with. */
 void promela_note_option(struct promela_parser *p, const struct promela_sequence *option) {
@@ -84,7 +84,7 @@ void promela_note_option(struct promela_parser *p, const struct promela_sequence
   }
 }
 
-/* ---- all ------------------------------------------------------------------------------- */
+/* ---- all ---- */
 
 void promela_note_stmt(struct promela_parser *p, const struct promela_stmt *stmt) {
   switch (stmt->kind) {

@@ -250,7 +250,7 @@ static struct promela_expr *parse_unary(struct promela_parser *p) {
   return e;
 }
 
-/* ---- constants --------------------------------------------------------------------- */
+/* ---- constants ---- */
 
 static int32_t wrap(int64_t value) {
   return (int32_t)(uint32_t)(uint64_t)value;

@@ -10,7 +10,7 @@
 
 #include <string.h>
 
-/* ---- processes ------------------------------------------------------------------- */
+/* ---- processes ---- */
 
 static struct promela_proctype *new_proctype(struct promela_parser *p,
                                              enum promela_process_kind kind, const char *name) {
@@ -220,7 +220,7 @@ static void parse_trace(struct promela_parser *p) {
   leave_proctype(p);
 }
 
-/* ---- inlines ----------------------------------------------------------------------- */
+/* ---- inlines ---- */
 
 /* inline: inline NAME ( [NAME {, NAME}] ) { … } */
 static void parse_inline(struct promela_parser *p) {
@@ -252,7 +252,7 @@ static void parse_inline(struct promela_parser *p) {
     name->in = in;
 }
 
-/* ---- formulas ---------------------------------------------------------------------- */
+/* ---- formulas ---- */
 
 /* ltl: ltl [NAME] { condition } : kept for later */
 static void keep_formula(struct promela_parser *p) {
@@ -321,7 +321,7 @@ void promela_parse_formulas(struct promela_parser *p) {
   p->panic = p->stopped;
 }
 
-/* ---- embedded C ------------------------------------------------------------------------ */
+/* ---- embedded C ---- */
 
 static void parse_c_block(struct promela_parser *p) {
   struct promela_c_part part = {.span = p->token.place.span};
@@ -348,8 +348,7 @@ static void parse_c_strings(struct promela_parser *p) {
   *ARENA_PUSH(p->arena, &p->model->c_parts) = part;
 }
 
-/* ---- all units -----------------------------------------------------------------------------
- */
+/* ---- all units ---- */
 
 static void parse_unit(struct promela_parser *p) {
   switch (p->token.kind) {

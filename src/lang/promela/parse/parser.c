@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-/* ---- tokens -------------------------------------------------------------------- */
+/* ---- tokens ---- */
 
 bool promela_take(struct promela_parser *p, enum promela_token_kind kind) {
   if (!promela_at(p, kind))
@@ -73,7 +73,7 @@ const char *promela_logged(const struct promela_parser *p, uint32_t begin) {
   return promela_join(p->arena, p->log.at + begin, p->log.n - begin, false);
 }
 
-/* ---- going on ------------------------------------------------------------------- */
+/* ---- going on ---- */
 
 static bool ends_sequence(enum promela_token_kind kind) {
   return kind == PROMELA_T_OPTION || kind == PROMELA_T_FI || kind == PROMELA_T_OD;
@@ -134,7 +134,7 @@ void promela_recover_unit(struct promela_parser *p) {
   p->parentheses = 0;
 }
 
-/* ---- statements ---------------------------------------------------------------- */
+/* ---- statements ---- */
 
 struct promela_stmt *promela_new_stmt(struct promela_parser *p, enum promela_stmt_kind kind) {
   struct promela_stmt *stmt = ARENA_NEW(p->tree, struct promela_stmt);

@@ -148,7 +148,7 @@ struct promela_parser {
   } formulas; /* what follows each ltl */
 };
 
-/* ---- stream.c ---------------------------------------------------------------- */
+/* ---- stream.c ---- */
 
 void promela_stream_start(struct promela_parser *);
 void promela_advance(struct promela_parser *);
@@ -169,7 +169,7 @@ bool promela_skip_block(struct promela_parser *, const struct promela_token **be
 void promela_read_tokens(struct promela_parser *, const struct promela_token *begin,
                          const struct promela_token *end);
 
-/* ---- report.c, parser.c ------------------------------------------------------------------ */
+/* ---- report.c, parser.c ---- */
 
 static inline bool promela_at(const struct promela_parser *p, enum promela_token_kind kind) {
   return p->token.kind == kind;
@@ -224,7 +224,7 @@ void promela_recover(struct promela_parser *);
 /* Ends a panic between units. */
 void promela_recover_unit(struct promela_parser *);
 
-/* ---- names.c --------------------------------------------------------------------- */
+/* ---- names.c ---- */
 
 struct promela_name *promela_intern(struct promela_parser *, const char *text, uint32_t length);
 struct promela_name *promela_intern_text(struct promela_parser *, const char *text);
@@ -246,7 +246,7 @@ struct promela_variable *promela_field_named(const struct promela_struct *, cons
 /* How many scalars a type has: 1, or those of the struct. */
 uint32_t promela_scalars(const struct promela_type *);
 
-/* ---- expr.c, primary.c ------------------------------------------------- */
+/* ---- expr.c, primary.c ---- */
 
 /* expr: no empty() and its like but after && and || (then promela_parse_condition). */
 struct promela_expr *promela_parse_expr(struct promela_parser *);
@@ -269,7 +269,7 @@ struct promela_expr *promela_number(struct promela_parser *, int32_t, struct pro
 /* The value of a constant expression. */
 bool promela_fold(const struct promela_expr *, int32_t *value);
 
-/* ---- type.c -------------------------------------------------------------------- */
+/* ---- type.c ---- */
 
 bool promela_at_declaration(struct promela_parser *);
 bool promela_at_type(const struct promela_parser *);
@@ -284,7 +284,7 @@ bool promela_parse_symbols(struct promela_parser *, struct promela_mtype *);
 /* [ capacity ] of { types }; NULL after a report. */
 struct promela_channel *promela_parse_channel(struct promela_parser *);
 
-/* ---- decl.c -------------------------------------------------------------------- */
+/* ---- decl.c ---- */
 
 enum promela_decl_where {
   PROMELA_DECL_GLOBAL,
@@ -297,7 +297,7 @@ bool promela_parse_declaration(struct promela_parser *, enum promela_decl_where,
                                struct promela_struct *, struct promela_variables *into);
 void promela_parse_typedef(struct promela_parser *);
 
-/* ---- stmt.c, loop.c, simple.c, message.c ------------------------------------- */
+/* ---- stmt.c, loop.c, simple.c, message.c ---- */
 
 /* sequence up to `}`, fi, od, ::, which are left. */
 struct promela_sequence *promela_parse_sequence(struct promela_parser *);
@@ -322,14 +322,12 @@ bool promela_parse_select(struct promela_parser *, struct promela_stmt *);
 struct promela_stmt *promela_parse_call(struct promela_parser *, struct promela_inline *,
                                         struct promela_expr *target);
 
-/* ---- file.c --------------------------------------------------------------------------
- */
+/* ---- file.c ---- */
 
 void promela_parse_units(struct promela_parser *);
 void promela_parse_formulas(struct promela_parser *);
 
-/* ---- resolve.c, check.c
- * ---------------------------------------------------------------------- */
+/* ---- resolve.c, check.c ---- */
 
 struct promela_label *promela_declare_label(struct promela_parser *, struct promela_name *,
                                             struct promela_place, struct promela_stmt *);
@@ -342,7 +340,7 @@ bool promela_check_stmt(struct promela_parser *, const struct promela_stmt *);
 bool promela_check_value(struct promela_parser *, const struct promela_expr *, bool may_run);
 void promela_check_model(struct promela_parser *);
 
-/* ---- differs.c -------------------------------------------------------------------- */
+/* ---- differs.c ---- */
 
 /* Notes where Spin departs from its language reference: at a statement that is read, of an
  * option, at a declaration among statements. */

@@ -218,7 +218,7 @@ static struct promela_expr *parse_predefined(struct promela_parser *p) {
   return NULL;
 }
 
-/* ---- variables ----------------------------------------------------------------------- */
+/* ---- variables ---- */
 
 /* [ expr ] after a variable, or what is wrong without. */
 static bool parse_index(struct promela_parser *p, struct promela_expr *e, bool whole) {

@@ -167,7 +167,7 @@ void promela_resolve_jumps(struct promela_parser *p) {
   p->jumps.n = 0;
 }
 
-/* ---- at the end of the model ------------------------------------------------------ */
+/* ---- at the end of the model ---- */
 
 static uint32_t argument_scalars(const struct promela_exprs *list) {
   uint32_t n = 0;

@@ -33,7 +33,7 @@ static const char *squeezed(struct promela_parser *p, const char *text) {
   return source_squeeze(p->tree, (struct span){&line, 0, line.length}, SHOWN_WIDTH);
 }
 
-/* ---- from tokens ----------------------------------------------------------------------- */
+/* ---- from tokens ---- */
 
 /* True if the token replaces a parameter that came out of the macro used at `use`. */
 static bool replaces_in(const struct promela_token *token, struct span use) {
@@ -91,7 +91,7 @@ void promela_note_arguments(struct promela_parser *p, struct promela_call *call,
   call->n_arguments = parameters->n;
 }
 
-/* ---- from the source ------------------------------------------------------------------- */
+/* ---- from the source ---- */
 
 /* The length of the word, quoted literal or other character that begins a text. */
 static size_t piece_length(const char *text) {

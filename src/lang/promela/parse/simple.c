@@ -156,7 +156,7 @@ static bool parse_return(struct promela_parser *p, struct promela_stmt *stmt) {
   return stmt->a != NULL;
 }
 
-/* ---- calls of inlines ------------------------------------------------------------------ */
+/* ---- calls of inlines ---- */
 
 /* What cannot be in an expression cannot be an argument. */
 static bool fits_argument(enum promela_token_kind kind, uint32_t parentheses) {
@@ -257,7 +257,7 @@ struct promela_stmt *promela_parse_call(struct promela_parser *p, struct promela
   return stmt->body == NULL ? NULL : stmt;
 }
 
-/* ---- assignments and conditions --------------------------------------------------------- */
+/* ---- assignments and conditions ---- */
 
 static bool is_place(const struct promela_expr *e) {
   return e->kind == PROMELA_VARIABLE || e->kind == PROMELA_FIELD ||

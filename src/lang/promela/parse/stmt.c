@@ -39,7 +39,7 @@ struct promela_sequence *promela_parse_block(struct promela_parser *p, const cha
   return NULL;
 }
 
-/* ---- if and do ------------------------------------------------------------------- */
+/* ---- if and do ---- */
 
 /* An 'else' that begins no option waits for nothing. */
 static void warn_of_else(struct promela_parser *p, const struct promela_sequence *option) {
@@ -108,7 +108,7 @@ static bool parse_selection(struct promela_parser *p, struct promela_stmt *stmt)
   return good;
 }
 
-/* ---- blocks -------------------------------------------------------------------------- */
+/* ---- blocks ---- */
 
 static bool parse_atomic(struct promela_parser *p, struct promela_stmt *stmt) {
   stmt->kind = PROMELA_ATOMIC;
@@ -152,7 +152,7 @@ static bool at_call(struct promela_parser *p) {
          promela_intern(p, p->token.text, p->token.length)->in != NULL;
 }
 
-/* ---- one statement ---------------------------------------------------------------------- */
+/* ---- one statement ---- */
 
 static bool parse_kind(struct promela_parser *p, struct promela_stmt *stmt) {
   switch (p->token.kind) {

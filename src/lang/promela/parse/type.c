@@ -72,7 +72,7 @@ bool promela_parse_subtype(struct promela_parser *p, struct promela_type *type) 
   return true;
 }
 
-/* ---- symbolic names ------------------------------------------------------------- */
+/* ---- symbolic names ---- */
 
 /* NAME {[,] NAME} } : numbers are given when the last name is known. */
 bool promela_parse_symbols(struct promela_parser *p, struct promela_mtype *set) {
@@ -102,7 +102,7 @@ bool promela_parse_symbols(struct promela_parser *p, struct promela_mtype *set) 
   return true;
 }
 
-/* ---- channels -------------------------------------------------------------------- */
+/* ---- channels ---- */
 
 /* field: type [: set] | typedef */
 static bool parse_message_type(struct promela_parser *p, struct promela_channel *channel) {

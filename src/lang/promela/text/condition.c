@@ -51,7 +51,7 @@ static struct value fail(struct reader *r, const char *what) {
   return of(0);
 }
 
-/* ---- values ---------------------------------------------------------------------- */
+/* ---- values ---- */
 
 /* As in C: what does not fit in a signed number has no sign either. */
 static struct value number(struct reader *r) {
@@ -129,7 +129,7 @@ static struct value read_unary(struct reader *r, bool counts) {
   return value;
 }
 
-/* ---- operators ------------------------------------------------------------------- */
+/* ---- operators ---- */
 
 static struct value divide(struct reader *r, bool is_rest, struct value a, struct value b,
                            bool counts) {

@@ -43,7 +43,7 @@ bool promela_pp_enter(struct promela_preprocessor *pp, const struct source *sour
   return true;
 }
 
-/* ---- #define ---------------------------------------------------------------- */
+/* ---- #define ---- */
 
 static bool is_ellipsis(const struct promela_token *at, uint32_t i, uint32_t n) {
   return i + 1 < n && at[i].kind == PROMELA_T_DOTS && at[i + 1].kind == PROMELA_T_DOT;
@@ -158,7 +158,7 @@ void promela_pp_read_define(struct promela_preprocessor *pp, const struct promel
   }
 }
 
-/* ---- #include --------------------------------------------------------------- */
+/* ---- #include ---- */
 
 /* The path of a file that `from` names. */
 static const char *path_beside(struct arena *arena, const char *from, const char *name,
@@ -241,7 +241,7 @@ static void read_include(struct promela_preprocessor *pp, const struct promela_t
   include_file(pp, &name);
 }
 
-/* ---- #if -------------------------------------------------------------------- */
+/* ---- #if ---- */
 
 static void open_condition(struct promela_preprocessor *pp, struct span where, bool holds) {
   const bool outer = is_active(pp);

@@ -162,7 +162,7 @@ struct promela_tokens {
   uint32_t n, capacity;
 };
 
-/* ---- lexer.c ---------------------------------------------------------------- */
+/* ---- lexer.c ---- */
 
 struct promela_lexer {
   const struct source *source;
@@ -179,7 +179,7 @@ struct promela_token promela_lex(struct promela_lexer *);
 /* How a kind is written, or what it is. */
 const char *promela_token_name(enum promela_token_kind);
 
-/* ---- words.c ----------------------------------------------------------------- */
+/* ---- words.c ---- */
 
 /* What a name means in the language: a word's kind, or NAME. */
 enum promela_token_kind promela_word(const char *text, uint32_t length);
@@ -194,7 +194,7 @@ bool promela_spells(const struct promela_token *, const char *text);
 /* The tokens as text: on one line (`lines` false) or with their line ends. */
 const char *promela_join(struct arena *, const struct promela_token *, uint32_t n, bool lines);
 
-/* ---- preprocess.c ------------------------------------------- */
+/* ---- preprocess.c ---- */
 
 struct promela_defines { /* what the command line adds to the text */
   const char *const *at; /* "NAME" or "NAME=VALUE" */

@@ -24,7 +24,7 @@ struct sum {
   bool is_too_long;
 };
 
-/* ---- parts of expressions ---------------------------------------------------------------- */
+/* ---- parts of expressions ---- */
 
 static bool is_of(const struct ir_expr *e, const void *variable) {
   return (e->kind == IR_VARIABLE || e->kind == IR_ELEMENT) && e->variable == variable;
@@ -68,7 +68,7 @@ static bool is_same(const struct ir_expr *a, const struct ir_expr *b, uint32_t d
          is_same(ir_third(a), ir_third(b), depth + 1);
 }
 
-/* ---- sums -------------------------------------------------------------------------------- */
+/* ---- sums ---- */
 
 static void add_part(struct sum *sum, const struct ir_expr *e, uint32_t factor) {
   for (uint32_t i = 0; i < sum->n; i++)
@@ -149,7 +149,7 @@ enum before_relation before_relate(const struct before_slot *c, const struct ir_
   return relate(c, e->variable, e->kind == IR_ELEMENT ? e->a : NULL, 0);
 }
 
-/* ---- cases ------------------------------------------------------------------------------- */
+/* ---- cases ---- */
 
 /* Decides whether two C expressions are the same, which the code then tests. */
 static bool decide(struct before *b, const char *one, const char *other) {
@@ -202,8 +202,7 @@ struct before_slot *before_same(struct before *b, const struct ir_variable *v,
   return NULL;
 }
 
-/* ---- what was read ------------------------------------------------------------------------
- */
+/* ---- what was read ---- */
 
 struct element {
   const struct ir_variable *variable;

@@ -10,8 +10,7 @@
 
 #include <stdio.h>
 
-/* ---- a process that has ended -------------------------------------------------------------
- */
+/* ---- a process that has ended ---- */
 
 void before_end(struct before *b, const struct small_step *step) {
   const struct ir_process *p = step->process;
@@ -32,7 +31,7 @@ void before_end(struct before *b, const struct small_step *step) {
   }
 }
 
-/* ---- operations ------------------------------------------------------------------------ */
+/* ---- operations ---- */
 
 /* Field f of a message in `base`, which is "s" or "row"; `message`: its number, in C. */
 static struct before_text cell(const struct before *b, const struct ir_channel *c, uint32_t f,

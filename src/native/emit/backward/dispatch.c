@@ -33,7 +33,7 @@ struct before_text before_call(const struct before *b, uint32_t number) {
   return text;
 }
 
-/* ---- models without instances ---------------------------------------------------------- */
+/* ---- models without instances ---- */
 
 static bool is_committed(const struct ir_process *p, uint32_t location) {
   return p->location[location].flags & IR_COMMITTED;

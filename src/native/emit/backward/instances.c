@@ -26,7 +26,7 @@ struct printing {
   bool *is_out;             /* by action, of one for those together */
 };
 
-/* ---- which actions ----------------------------------------------------------------------- */
+/* ---- which actions ---- */
 
 /* What is counted together is either compiled or not. */
 static void settle(struct printing *p) {
@@ -64,7 +64,7 @@ static void print_ways(struct printing *p) {
   settle(p);
 }
 
-/* ---- calling them ------------------------------------------------------------------------ */
+/* ---- calling them ---- */
 
 /* Whether the process is there, as a condition in C; "": always. */
 static struct before_text lives(const struct printing *p, uint32_t process) {

@@ -10,7 +10,7 @@
 
 enum { UNKNOWN, TRIVIAL, PRINTED };
 
-/* ---- what pairs say --------------------------------------------------------------------- */
+/* ---- what pairs say ---- */
 
 /* The values of slot number `other` that go with that one, as bits of its space. */
 static uint64_t with(struct before *b, uint32_t number, int32_t value, uint32_t other) {
@@ -78,9 +78,7 @@ static struct before_text look_up(struct before *b, uint32_t of, uint32_t by) {
   return text;
 }
 
-/* ---- which slots are known
- * -------------------------------------------------------------------
- */
+/* ---- which slots are known ---- */
 
 /* Slot number t is to be looked at when `mine` is: it is not the same, and known. *entry: where
  * it was changed, or NULL. */
@@ -91,7 +89,7 @@ static bool is_known(const struct before *b, uint32_t t, uint32_t mine,
   return slot != mine && (*entry == NULL || (*entry)->checked);
 }
 
-/* ---- a value that is known --------------------------------------------------------------- */
+/* ---- a value that is known ---- */
 
 /* What slot t may have now, as far as the location says to which a process came. */
 static uint64_t now(struct before *b, uint32_t k, uint32_t t, bool is_changed) {
@@ -217,9 +215,7 @@ void before_check(struct before *b, struct before_slot *at) {
   at->checked = true;
 }
 
-/* ---- values of a hole
- * ------------------------------------------------------------------------
- */
+/* ---- values of a hole ---- */
 
 static void cut_slot(struct before *b, const struct before_slot *at, uint32_t slot,
                      uint32_t set) {

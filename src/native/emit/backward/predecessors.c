@@ -18,8 +18,7 @@
 
 #include <stdio.h>
 
-/* ---- steps
- * ----------------------------------------------------------------------------------- */
+/* ---- steps ---- */
 
 static void see(struct before *b, const struct small_step *step, const char *cell, bool copy) {
   struct before_temporary *t = &b->temporary[step->temporary];
@@ -188,8 +187,7 @@ static void undo_step(struct before *b, const struct small_step *step) {
   }
 }
 
-/* ---- one action
- * ------------------------------------------------------------------------------ */
+/* ---- one action ---- */
 
 /* Slots that the movers alone write and that this action leaves as they are. */
 static void check_own(struct before *b) {

@@ -93,9 +93,7 @@ struct before_text { /* a short piece of C */
   char at[128];
 };
 
-/* ---- predecessors.c
- * ------------------------------------------------------------------------------
- */
+/* ---- predecessors.c ---- */
 
 /* What is the same for all actions of a model. */
 struct before before_open_model(struct emit *, struct undo *);
@@ -104,7 +102,7 @@ struct before before_open_model(struct emit *, struct undo *);
 bool before_print(struct before *, const struct ir_action *, const struct small_steps *,
                   uint32_t first, uint32_t number);
 
-/* ---- dispatch.c --------------------------------------------------------------------- */
+/* ---- dispatch.c ---- */
 
 /* Print what n_compiled(), or (b->lists) list_compiled(), begins and ends with. */
 void before_head(struct before *);
@@ -112,8 +110,7 @@ void before_tail(struct before *);
 /* The statement in it that calls the function of that number. */
 struct before_text before_call(const struct before *, uint32_t number);
 
-/* ---- channel_ops.c ----------------------------------------------------------------------
- */
+/* ---- channel_ops.c ---- */
 
 /* Undoes an operation on a channel with places that is always the same. */
 void before_operate(struct before *, const struct small_step *);
@@ -122,9 +119,7 @@ void before_end(struct before *, const struct small_step *);
 /* What is received is what the expression says. */
 void before_equal(struct before *, const struct small_step *);
 
-/* ---- slots.c: slots, and sets of values
- * ------------------------------------------------
- */
+/* ---- slots.c: slots, and sets of values ---- */
 
 struct before_text before_cell(const struct before *, const struct before_slot *);
 struct before_text before_cell_of(const struct before *, uint32_t slot);
@@ -161,9 +156,7 @@ void before_need(struct before *, const struct values *, const char *name, const
 struct before_text before_unless(const struct before *, uint32_t slot,
                                  const struct before_slot *mine);
 
-/* ---- array_writes.c: elements of one array, and which of them are the same
- * ------------------------------------------------
- */
+/* ---- array_writes.c: elements of one array, and which of them are the same ---- */
 
 bool before_mentions(const struct ir_expr *, const struct ir_variable *);
 /* Whether it depends on where a process is. */
@@ -180,9 +173,7 @@ struct before_slot *before_same(struct before *, const struct ir_variable *,
 /* Goes on with the next case of the action; false: there is none. */
 bool before_next_case(struct before *);
 
-/* ---- pairs.c
- * ---------------------------------------------------------------------------
- */
+/* ---- pairs.c ---- */
 
 /* Rejects what does not go with the rest, once the value of the slot is known. */
 void before_check(struct before *, struct before_slot *);
@@ -191,17 +182,14 @@ void before_cut(struct before *, const struct before_slot *, uint32_t set);
 /* Whether what one hole has says nothing about the other one. */
 bool before_is_apart(struct before *, const struct before_slot *, const struct before_slot *);
 
-/* ---- inverse.c -----------------------------------------------------------------------
- */
+/* ---- inverse.c ---- */
 
 /* Whether what is stored depends on one hole alone, and goes on with each value of it that
  * gives what was stored. */
 bool before_invert(struct before *, const struct ir_expr *, const struct ir_type *,
                    const struct before_temporary *);
 
-/* ---- solve.c
- * ---------------------------------------------------------------------------
- */
+/* ---- solve.c ---- */
 
 /* A hole in an expression; NULL: there is none. *certain: it is this one. */
 struct before_slot *before_hole_in(const struct before *, const struct ir_expr *,

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* ---- cells ------------------------------------------------------------------------------ */
+/* ---- cells ---- */
 
 static struct before_text cell(const struct before *b, uint32_t slot, const char *more) {
   const struct ts_slot *s = &b->e->shape->slot[slot];
@@ -48,7 +48,7 @@ struct before_slot *before_find(const struct before *b, uint32_t slot) {
   return NULL;
 }
 
-/* ---- changes -------------------------------------------------------------------------- */
+/* ---- changes ---- */
 
 bool before_is_written(const struct before *b, uint32_t slot) {
   return b->e->written[b->e->shape->slot[slot].variable] == b->e->event;
@@ -94,7 +94,7 @@ struct before_text before_unless(const struct before *b, uint32_t slot,
   return text;
 }
 
-/* ---- values ------------------------------------------------------------------------------ */
+/* ---- values ---- */
 
 enum { SPAN = 512 }; /* of values that a table numbers: a power of two, VALUES_BITS at least */
 

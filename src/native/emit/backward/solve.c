@@ -7,8 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* ---- expressions ---------------------------------------------------------------------------
- */
+/* ---- expressions ---- */
 
 /* A hole that this reference may be: where it is certainly some slot, that one or none. */
 static struct before_slot *hole_at(const struct before *b, const struct ir_expr *e,
@@ -51,8 +50,7 @@ static struct before_slot *hole_in(const struct before *b, const struct ir_expr 
   return before_hole_in(b, e, &certain);
 }
 
-/* ---- trying values
- * --------------------------------------------------------------------------- */
+/* ---- trying values ---- */
 
 void before_set(struct before *b, struct before_slot *at, const char *value) {
   emit_line(b->e, "%s = %s;", before_cell(b, at).at, value);
@@ -163,8 +161,7 @@ void before_each(struct before *b, const struct ir_expr *e) {
     loop(b, at, false);
 }
 
-/* ---- solving -------------------------------------------------------------------------------
- */
+/* ---- solving ---- */
 
 static struct before_slot *solvable(const struct before *b, const struct ir_expr *e,
                                     uint32_t bits) {
@@ -271,8 +268,7 @@ void before_compare(struct before *b, const struct ir_expr *e, const struct ir_t
   before_reject(b, "%s != %s", before_as(once.at, second).at, want);
 }
 
-/* ---- guards
- * ---------------------------------------------------------------------------------- */
+/* ---- guards ---- */
 
 static void add_parts(struct before *b, const struct ir_expr *e) {
   if (e == NULL)
@@ -353,8 +349,7 @@ static struct before_slot *next_of_guards(const struct before *b) {
   return best;
 }
 
-/* ---- counting
- * ---------------------------------------------------------------------------------- */
+/* ---- counting ---- */
 
 /* A hole that is left, and says something of another one (`apart`: any one); or NULL. */
 static struct before_slot *next_hole(struct before *b, bool apart) {

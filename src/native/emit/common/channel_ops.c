@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* ---- operations ---------------------------------------------------------------------- */
+/* ---- operations ---- */
 
 /* A message has as many values as the channel has fields. */
 static void check_fields(struct emit *e, const struct emit_context *in,
@@ -181,7 +181,7 @@ void emit_do(struct emit *e, const struct emit_context *in, const struct ir_oper
     take(e, in, o, p, at);
 }
 
-/* ---- handshakes ---------------------------------------------------------------------- */
+/* ---- handshakes ---- */
 
 void emit_give(struct emit *e, const struct emit_context *in, const struct ir_operation *o,
                const struct emit_place *p) {

@@ -12,7 +12,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* ---- kinds of channels --------------------------------------------------------------- */
+/* ---- kinds of channels ---- */
 
 static bool alike(const struct ir_channel *a, const struct ir_channel *b) {
   if (a->capacity != b->capacity || a->n_fields != b->n_fields)
@@ -193,7 +193,7 @@ void emit_find_channel(struct emit *e) {
   e->out = &e->body;
 }
 
-/* ---- cells --------------------------------------------------------------------------- */
+/* ---- cells ---- */
 
 uint32_t emit_place_column(const struct ir_channel *c, uint32_t f) {
   return ir_channel_cell(c, 0, f).offset - c->data_offset;
@@ -244,7 +244,7 @@ uint32_t emit_used_values(const struct ir_operation *o, const struct ir_channel 
   return o->n_values < c->n_fields ? o->n_values : c->n_fields;
 }
 
-/* ---- conditions ---------------------------------------------------------------------- */
+/* ---- conditions ---- */
 
 /* Values to match, each as text that may be repeated. */
 static const char **match_values(struct emit *e, const struct emit_context *in,

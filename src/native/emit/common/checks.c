@@ -8,7 +8,7 @@
 
 #include <stdio.h>
 
-/* ---- temporaries and checks -------------------------------------------------------- */
+/* ---- temporaries and checks ---- */
 
 void emit_spill(struct emit *e, size_t from) {
   char head[40], name[16];
@@ -52,7 +52,7 @@ void emit_check_fault(struct emit *e, const struct emit_context *in, const char 
   emit_line(e, "}");
 }
 
-/* ---- cells ------------------------------------------------------------------------- */
+/* ---- cells ---- */
 
 static bool is_written(const struct emit *e, uint32_t slot) {
   return e->written[e->shape->slot[slot].variable] == e->event;

@@ -31,7 +31,7 @@ static void put_number(struct emit *e, int32_t value) {
     text_printf(&e->expr, value < 0 ? "(%d)" : "%d", (int)value);
 }
 
-/* ---- checks -------------------------------------------------------------------------- */
+/* ---- checks ---- */
 
 void emit_spill_operand(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
                         char *name, size_t size) {
@@ -51,7 +51,7 @@ static void failing(struct emit *e, const struct emit_context *in, const struct 
   emit_check(e, in, emit_fault(e, x, EMIT_FAULT, x->span, message), "%s", condition);
 }
 
-/* ---- references ------------------------------------------------------------------------ */
+/* ---- references ---- */
 
 /* Whether an index is out of range never, always, or has to be checked. */
 static uint32_t lower_index(struct emit *e, const struct emit_context *in,
@@ -156,8 +156,7 @@ static void lower_count(struct emit *e, const struct emit_context *in,
   put(e, emit_cell_end(c->count_bytes, false));
 }
 
-/* ---- operators ----------------------------------------------------------------------------
- */
+/* ---- operators ---- */
 
 static bool is_truth(const struct ir_expr *x) {
   switch (x->kind) {
@@ -285,8 +284,7 @@ static uint32_t lower_arithmetic(struct emit *e, const struct emit_context *in,
   return 1 + height;
 }
 
-/* ---- lazy operators -------------------------------------------------------------------------
- */
+/* ---- lazy operators ---- */
 
 /* What the branches of a condition need was printed as statements; it must happen
  * only where the branch is taken. So: int32_t t; if (a) { … t = b; } else { … t = c; } */
@@ -377,8 +375,7 @@ static uint32_t lower_condition(struct emit *e, const struct emit_context *in,
   return e->out->length == at.for_b ? 1 + height : branch(e, &at);
 }
 
-/* ---- all kinds
- * ------------------------------------------------------------------------------- */
+/* ---- all kinds ---- */
 
 static uint32_t lower_operator(struct emit *e, const struct emit_context *in,
                                const struct ir_expr *x) {

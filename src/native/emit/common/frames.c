@@ -11,7 +11,7 @@
 #define FRAME_STACK_LEAST 64u
 #define FRAME_STACK_MOST  4096u
 
-/* ---- the head ------------------------------------------------------------------------ */
+/* ---- the head ---- */
 
 static bool has_hidden(const struct ir_model *m, struct text *out) {
   bool any = false;
@@ -62,7 +62,7 @@ void emit_machine_head(struct emit *e, struct text *out) {
   print_clear(m, out);
 }
 
-/* ---- tables and small functions ------------------------------------------------------ */
+/* ---- tables and small functions ---- */
 
 static void print_table(struct emit *e, const char *name,
                         uint32_t (*value)(const struct ir_slot *)) {

@@ -25,7 +25,7 @@ static void check_range(struct emit *e, const struct emit_context *in,
   text_puts(&e->expr, name);
 }
 
-/* ---- other processes ----------------------------------------------------------------- */
+/* ---- other processes ---- */
 
 /* A process number: that of x->a, or of the first live instance (-1: none). */
 static void process_number(struct emit *e, const struct emit_context *in,
@@ -104,7 +104,7 @@ static void priority(struct emit *e, const struct emit_context *in, const struct
   }
 }
 
-/* ---- channels ------------------------------------------------------------------------ */
+/* ---- channels ---- */
 
 /* Whether a rival lives and has claimed the channel, whose number is in `number`. */
 static void check_rival(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
@@ -239,7 +239,7 @@ static void poll(struct emit *e, const struct emit_context *in,
   text_puts(&e->expr, result);
 }
 
-/* ---- all kinds ----------------------------------------------------------------------- */
+/* ---- all kinds ---- */
 
 static void enabled(struct emit *e, const struct emit_context *in, const struct ir_expr *x) {
   char number[24];

@@ -76,7 +76,7 @@ void emit_fold_switch(struct emit *e, const struct emit_fold *f, const char *loc
   emit_line(e, "switch (numbers[0]) {");
 }
 
-/* ---- taking apart ---------------------------------------------------------------------- */
+/* ---- taking apart ---- */
 
 static bool is_digit(char c) {
   return c >= '0' && c <= '9';
@@ -167,7 +167,7 @@ static void take_apart(struct emit_fold *f, const char *at, const char *end, uin
   }
 }
 
-/* ---- locations ------------------------------------------------------------------------- */
+/* ---- locations ---- */
 
 /* The place in the table of the pattern, which is the last one, or of one like it. */
 static uint32_t *find(const struct emit_fold *f, const struct pattern *p) {
@@ -209,7 +209,7 @@ void emit_fold_case(struct emit *e, struct emit_fold *f, uint32_t location, size
   p->last = place;
 }
 
-/* ---- printing -------------------------------------------------------------------------- */
+/* ---- printing ---- */
 
 /* What becomes of the numbers of a pattern: equal in all its places, or a column of its row. */
 struct columns {

@@ -88,7 +88,7 @@ void emit_statement(struct emit *e, const char *head, size_t from, const char *t
   emit_drop(e, from);
 }
 
-/* ---- names ---------------------------------------------------------------------- */
+/* ---- names ---- */
 
 static bool is_plain(const char *name) {
   size_t n = 0;
@@ -132,7 +132,7 @@ void emit_count_name(struct text *t, const struct ir_channel *c) {
   text_printf(t, "c%u_count", c->index);
 }
 
-/* ---- comments --------------------------------------------------------------------- */
+/* ---- comments ---- */
 
 /* Text of the model inside a comment: nothing in it may end the comment. */
 static void add_quoted(struct text *t, const char *quoted) {

@@ -23,7 +23,7 @@ static bool within(struct ir_range inner, struct ir_range outer) {
   return inner.low >= outer.low && inner.high <= outer.high;
 }
 
-/* ---- cutting ---------------------------------------------------------------------- */
+/* ---- cutting ---- */
 
 static void note_cut(struct emit *e, struct pending *value, const struct ir_type *type,
                      const void *key, struct span span) {
@@ -69,7 +69,7 @@ static void fit(struct emit *e, struct pending *value, const struct ir_type *typ
   value->range = r;
 }
 
-/* ---- storing ------------------------------------------------------------------------ */
+/* ---- storing ---- */
 
 static void store_cell(struct emit *e, const struct emit_context *in,
                        const struct ir_variable *v, size_t index, size_t from) {
@@ -158,7 +158,7 @@ void emit_assign(struct emit *e, const struct emit_context *in,
   store(e, in, effect->target, value, effect->span);
 }
 
-/* ---- moves ----------------------------------------------------------------------------- */
+/* ---- moves ---- */
 
 static void store_location(struct emit *e, const char *base, const struct ir_process *p,
                            uint32_t to) {
@@ -180,7 +180,7 @@ void emit_move(struct emit *e, const struct emit_context *in, const struct ir_pr
   emit_mark_written(e, p->location_slot);
 }
 
-/* ---- messages ---------------------------------------------------------------------------- */
+/* ---- messages ---- */
 
 /* Sent values, each cut to its field's type, as pending values one after the
  * other; all but a single one in temporaries, because assignments follow. */

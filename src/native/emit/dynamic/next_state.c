@@ -14,7 +14,7 @@ static const char *knows(const struct emit *e, const char *parameter) {
   return e->model->embedded != NULL ? parameter : "";
 }
 
-/* ---- ends ---------------------------------------------------------------------------- */
+/* ---- ends ---- */
 
 static void mark_ends(const struct ir_process *p, bool *flag) {
   for (uint32_t l = 0; l < p->n_locations; l++)
@@ -74,7 +74,7 @@ static void print_ends(struct emit *e) {
   emit_line(e, "}");
 }
 
-/* ---- dispatch ------------------------------------------------------------------------ */
+/* ---- dispatch ---- */
 
 static void print_call(struct emit *e, uint32_t slot, const char *function, const char *run,
                        const char *state,
@@ -262,7 +262,7 @@ static void print_is_stuck(struct emit *e) {
   emit_line(e, "  return any != 1;\n}");
 }
 
-/* ---- conditions on other processes --------------------------------------------------- */
+/* ---- conditions on other processes ---- */
 
 /* A process that is asked about while its own conditions are tried counts as blocked: a
  * cycle of questions has an end. enabled() asks for an executable edge and not whether

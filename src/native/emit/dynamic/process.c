@@ -51,7 +51,7 @@ static bool may_begin(const struct emit *e, const struct ir_edge *edge) {
   return !c || c->capacity;
 }
 
-/* ---- functions ----------------------------------------------------------------------- */
+/* ---- functions ---- */
 
 /* The only place where the template can live: parameters become constants. */
 static void fixed_frame(struct emit *e, const struct ir_process *p) {
@@ -222,7 +222,7 @@ static void steps_function(struct emit *e, struct steps *f, enum emit_mode mode)
   emit_line(e, "}");
 }
 
-/* ---- d_steps ------------------------------------------------------------------------- */
+/* ---- d_steps ---- */
 
 /* The step was executable and is done, in place. */
 static void inner_row(struct emit *e, const struct emit_context *in,

@@ -125,7 +125,7 @@ void emit_starts(struct emit *e) {
       print_start(e, m->process[p]);
 }
 
-/* ---- the initial state --------------------------------------------------------------- */
+/* ---- the initial state ---- */
 
 static void start_global(struct emit *e, const struct ir_variable *v) {
   uint32_t bytes = ir_type_bytes(v->type);

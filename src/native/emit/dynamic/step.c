@@ -21,7 +21,7 @@ static void emit_label(struct emit *e, uint32_t label) {
     emit_line(e, "afterL%u:;", label);
 }
 
-/* ---- what an edge changes ------------------------------------------------------------ */
+/* ---- what an edge changes ---- */
 
 static bool has_effect(const struct ir_edge *e, enum ir_effect_kind kind) {
   for (uint32_t i = 0; i < e->n_effects; i++)
@@ -70,7 +70,7 @@ const char *emit_mask_text(const struct emit *e, const struct ir_edge *edge, cha
   return out;
 }
 
-/* ---- escapes from checks that fail --------------------------------------------------- */
+/* ---- escapes from checks that fail ---- */
 
 /* In a condition: the step is executable, and a model error. */
 static void escape_condition(struct emit_context *in, const struct emit_step *s) {
@@ -93,7 +93,7 @@ static void escape_run(struct emit_context *in, const struct emit_step *s, const
   emit_escape(in, 0, head, tail);
 }
 
-/* ---- the row ------------------------------------------------------------------------- */
+/* ---- the row ---- */
 
 static void clear_frame(struct emit *e, const struct ir_process *p) {
   emit_line(e, "memset(row + at, 0, %u);", p->frame_bytes);
@@ -260,7 +260,7 @@ static void one_step(struct emit *e, const struct emit_context *in, const struct
     plain_step(e, in, s);
 }
 
-/* ---- channels ------------------------------------------------------------------------ */
+/* ---- channels ---- */
 
 /* Whether an edge may receive from a rendezvous channel. */
 static bool listens(const struct emit *e, const struct ir_edge *edge, uint32_t channel) {
@@ -453,7 +453,7 @@ static void taking_step(struct emit *e, const struct emit_context *in,
   close_brace(e);
 }
 
-/* ---- edges --------------------------------------------------------------------------- */
+/* ---- edges ---- */
 
 /* `if (guard) {`; false: it is always true, and nothing was printed. */
 static bool open_guard(struct emit *e, const struct emit_context *in,

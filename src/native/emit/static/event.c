@@ -137,7 +137,7 @@ static void single_event(struct emit *e, uint32_t action) {
   close_event(e, action, block);
 }
 
-/* ---- handshakes -------------------------------------------------------------------- */
+/* ---- handshakes ---- */
 
 static void pair_event(struct emit *e, uint32_t action, bool held) {
   const struct ir_move *m = e->actions->at[action].move;
@@ -265,7 +265,7 @@ static void handshakes(struct emit *e, uint32_t i, uint32_t end) {
   emit_line(e, "}");
 }
 
-/* ---- processes --------------------------------------------------------------------------- */
+/* ---- processes ---- */
 
 /* Actions [i, end) of one location. */
 static void location_events(struct emit *e, uint32_t i, uint32_t end) {
