@@ -1,16 +1,15 @@
-/* boxes.c - how many states several products of sets of values have together.
+/* boxes.c - counts the states in a union of boxes without enumerating them.
  *
- * The size of a box is the product of the sizes of its sets. Two boxes have none in common if
- * both know a slot, and not the same of it, which a few words show; else what they have in
- * common is a box again. So the states of all boxes are those of the first one, and of each
- * further one those that are in none before it: its size less what the boxes that it has in
- * common with these have together, which is worked out in the same way.
+ * The size of a box is the product of the sizes of its sets. Two boxes are disjoint if they
+ * differ in a slot that both know, which takes only a few word comparisons; otherwise their
+ * intersection is again a box. Each box adds to the union its size minus the size of the union
+ * of its intersections with the earlier boxes, which is computed recursively.
  */
 #include "ir/backward/boxes.h"
 
 #include <string.h>
 
-/* ---- making them ---- */
+/* ---- construction ---- */
 
 void boxes_open(struct boxes *b, const struct ts_shape *shape) {
   b->shape = shape;
@@ -27,7 +26,8 @@ static uint64_t *mask_of(struct boxes *b, uint32_t i) {
   return row_of(b, i) + b->words;
 }
 
-/* One more, whose row and mask are to be written; false: there is no room. */
+/* Appends a box whose row and mask the caller must write. False if the capacity is
+ * exhausted. */
 static bool begin(struct boxes *b, uint32_t group) {
   if (b->n == BOXES_MOST || ((size_t)b->n + 1) * 2 * b->words > BOXES_WORDS) {
     b->full = true;
@@ -61,8 +61,9 @@ void boxes_free_slot(struct boxes *b, uint32_t slot, const struct values *values
   add_set(b, slot, values);
 }
 
-/* ---- two of them ---- */
+/* ---- intersection ---- */
 
+/* True if the boxes are equal in all slots that both know. */
 static bool agree(struct boxes *b, uint32_t i, uint32_t k) {
   const uint64_t *x = row_of(b, i), *y = row_of(b, k);
   const uint64_t *of_x = mask_of(b, i), *of_y = mask_of(b, k);
@@ -80,8 +81,8 @@ static const struct boxes_set *set_of(const struct boxes *b, uint32_t i, uint32_
   return NULL;
 }
 
-/* To the box added last: the slots that box i does not know, as far as box k allows. False: no
- * value is left. */
+/* Restricts the unknown slots of box i by box k. With `add_sets`, slots that are unknown in
+ * both are added to the last box. False if a slot has no value left. */
 static bool add_common(struct boxes *b, uint32_t i, uint32_t k, bool again) {
   const struct box box = b->box[i];
   for (uint32_t s = box.first; s < box.first + box.n_sets && !b->full; s++) {
@@ -100,13 +101,13 @@ static bool add_common(struct boxes *b, uint32_t i, uint32_t k, bool again) {
   return true;
 }
 
-/* Adds what boxes i and k have in common, if that is anything. */
+/* Appends the intersection of boxes i and k, unless it is empty. */
 static void add_both(struct boxes *b, uint32_t i, uint32_t k) {
   const uint32_t n = b->n, n_sets = b->n_sets;
   if (!begin(b, b->box[k].group))
     return;
   uint64_t *row = row_of(b, n), *mask = mask_of(b, n);
-  for (uint32_t w = 0; w < b->words; w++) { /* what is not known of a row is 0 there */
+  for (uint32_t w = 0; w < b->words; w++) { /* unknown slots are 0 in a row */
     row[w] = row_of(b, i)[w] | row_of(b, k)[w];
     mask[w] = mask_of(b, i)[w] | mask_of(b, k)[w];
   }
@@ -116,7 +117,7 @@ static void add_both(struct boxes *b, uint32_t i, uint32_t k) {
   b->n_sets = n_sets;
 }
 
-/* ---- all of them ---- */
+/* ---- union ---- */
 
 static uint64_t size_of(struct boxes *b, uint32_t i) {
   uint64_t n = 1;
@@ -128,9 +129,9 @@ static uint64_t size_of(struct boxes *b, uint32_t i) {
 
 static uint64_t united(struct boxes *b, uint32_t first);
 
-/* How many states of box i are in one of those from `first` on that are before it. What they
- * have in common is put behind all others meanwhile: boxes of one group have nothing in common
- * still. */
+/* The number of states of box i that also lie in one of the boxes first..i-1. The intersections
+ * are appended temporarily. They inherit their groups, since subsets of disjoint boxes are
+ * disjoint. */
 static uint64_t found_before(struct boxes *b, uint32_t first, uint32_t i) {
   const uint32_t n = b->n, n_sets = b->n_sets;
   const uint64_t size = size_of(b, i);
@@ -151,7 +152,7 @@ static uint64_t found_before(struct boxes *b, uint32_t first, uint32_t i) {
   return found;
 }
 
-/* Of the boxes from `first` on. */
+/* The size of the union of the boxes from `first` on. */
 static uint64_t united(struct boxes *b, uint32_t first) {
   const uint32_t end = b->n;
   uint64_t states = 0;

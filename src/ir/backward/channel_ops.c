@@ -1,15 +1,16 @@
-/* channel_ops.c - undoing an operation on a channel that is given by its number.
+/* channel_ops.c - undoes sends and receives in a model with instances, where a channel may be
+ * known only by its number.
  *
- * A message that was sent is taken out again, and one that was received is put back: in front,
- * or anywhere where any could have been received. Where that gives the same row from several
- * places, only one of them is gone on with. The receive of a handshake leaves an offer, that is
- * what is known of the message; a send of another process then takes it up.
+ * A sent message is removed. A received one is put back at the front or, for a random receive,
+ * at any position. If several positions give the same row, only one is explored. Undoing a
+ * rendezvous receive leaves an offer, which holds what is known about the message; undoing a
+ * send of another process then consumes it.
  */
 #include "ir/backward/walk.h"
 
 /* ---- channels ---- */
 
-/* The channel with that number; NULL: there is none. */
+/* The channel with that number in the row, or NULL. */
 static const struct ir_channel *channel_numbered(const struct walk *w, int32_t number) {
   const struct apart *a = w->u->seats->apart;
   if (number < 1)
@@ -38,7 +39,6 @@ static int32_t field_of(const struct walk *w, const struct ir_channel *c, uint32
   return holes_value(&w->row, cell(c, message, field));
 }
 
-/* Message `from` takes the place of message `to`. */
 static void copy_message(struct walk *w, const struct ir_channel *c, uint32_t to,
                          uint32_t from) {
   for (uint32_t i = 0; i < c->n_fields; i++)
@@ -54,8 +54,8 @@ static bool are_same(const struct walk *w, const struct ir_channel *c, uint32_t 
 
 /* ---- sends ---- */
 
-/* What is left to be known of a value that was cut to the field, and then as it says. False:
- * there is no such value. */
+/* Derives in *t what is known about a sent value, given `value`, which is that value truncated
+ * to the field and then to value->type. False if no sent value fits. */
 static bool offered(const struct temporary *value, const struct ir_type *field,
                     struct temporary *t) {
   *t = *value;
@@ -66,6 +66,7 @@ static bool offered(const struct temporary *value, const struct ir_type *field,
   return values_cut_one(t->value, value->type) == value->value;
 }
 
+/* Undoes a rendezvous send by matching it with the pending offer. */
 static void take_up(struct walk *w, uint32_t k, const struct ir_channel *c) {
   const struct small_step *step = &w->steps->at[k];
   const struct undo_offer offer = w->offer;
@@ -81,7 +82,7 @@ static void take_up(struct walk *w, uint32_t k, const struct ir_channel *c) {
   w->offer = offer;
 }
 
-/* Message i was sent. */
+/* Undoes a send that put its message at position i. */
 static void take_out(struct walk *w, uint32_t k, const struct ir_channel *c, uint32_t i) {
   const struct small_step *step = &w->steps->at[k];
   const uint32_t n = (uint32_t)holes_value(&w->row, c->count_slot), mark = w->row.n_changes;
@@ -103,13 +104,13 @@ static void undo_send(struct walk *w, uint32_t k, const struct ir_channel *c) {
   if (w->offer.is != NULL)
     return;
   for (uint32_t i = is_sorted || n == 0 ? 0 : n - 1; i < n && !undo_is_over(w); i++)
-    if (i + 1 == n || !are_same(w, c, i, i + 1)) /* it goes behind those that are the same */
+    if (i + 1 == n || !are_same(w, c, i, i + 1)) /* a message goes behind equal ones */
       take_out(w, k, c, i);
 }
 
 /* ---- receives ---- */
 
-/* What field i of the message is known to have been. */
+/* What the receive reveals about field i of the message. */
 static struct temporary wanted(const struct walk *w, const struct small_step *step,
                                uint32_t i) {
   static const struct temporary any = {0, false, NULL};
@@ -122,6 +123,7 @@ static struct temporary wanted(const struct walk *w, const struct small_step *st
   return value.known ? (struct temporary){value.at, true, NULL} : any;
 }
 
+/* Undoes a rendezvous receive, leaving an offer for a send. */
 static void offer(struct walk *w, uint32_t k, const struct ir_channel *c) {
   const struct small_step *step = &w->steps->at[k];
   if (w->offer.is != NULL || step->operation->keep)
@@ -138,7 +140,7 @@ static void offer(struct walk *w, uint32_t k, const struct ir_channel *c) {
   w->offer.is = NULL;
 }
 
-/* The message stayed. */
+/* Undoes a receive that leaves the message in the channel. */
 static void undo_copy(struct walk *w, uint32_t k, const struct ir_channel *c) {
   const struct small_step *step = &w->steps->at[k];
   if (holes_value(&w->row, c->count_slot) == 0)
@@ -151,12 +153,12 @@ static void undo_copy(struct walk *w, uint32_t k, const struct ir_channel *c) {
   w->undo_before(w, k);
 }
 
-/* Message `at` is put back, its fields from i on. */
+/* Restores the fields of message `at`, from field i on, with each possible value. */
 static void put_field(struct walk *w, uint32_t k, const struct ir_channel *c, uint32_t at,
                       uint32_t i) {
   const struct small_step *step = &w->steps->at[k];
   if (i == c->n_fields) {
-    if (at == 0 || !are_same(w, c, at - 1, at)) /* the first of those that are the same */
+    if (at == 0 || !are_same(w, c, at - 1, at)) /* only the first of equal messages */
       w->undo_before(w, k);
     return;
   }

@@ -1,10 +1,10 @@
-/* classify.c - what it takes to undo an action, said without a state.
+/* classify.c - estimates statically what it costs to undo an action.
  *
- * The steps are gone through as predecessors.c does, the last one first, but on a list of holes
- * instead of a row: each says which slot is not known, or which array has an element that is
- * not. Where predecessors.c would try the values of a hole, their number is counted in, and the
- * hole is crossed off. Whatever is not certain here, such as which element an index names,
- * counts as the worse: so the number may be too large, never too small.
+ * The steps are visited in reverse, as in predecessors.c, but on a list of unknowns instead of
+ * a row. Each entry names an unknown slot, or an array with an unknown element. Where
+ * predecessors.c would enumerate an unknown, the estimate is multiplied by its number of values
+ * and the entry is removed. Anything uncertain, such as the element that an index selects,
+ * takes the worst case, so the estimate is an upper bound.
  */
 #include "ir/backward/predecessors.h"
 
@@ -12,11 +12,11 @@
 
 struct hole {
   const struct ir_variable *variable;
-  uint32_t slot;               /* TS_NONE: that of some element, */
-  const struct ir_expr *index; /* which this says, until another step may change it; or NULL */
+  uint32_t slot;               /* TS_NONE for some element of the array */
+  const struct ir_expr *index; /* selects that element; NULL once another step may change it */
 };
 
-struct seen { /* a temporary: whether what was stored of it is still to be seen */
+struct seen { /* whether the stored value of a temporary is still visible in the state */
   enum { NEVER, PERHAPS, ALWAYS } when;
   uint32_t bits;
 };
@@ -26,12 +26,12 @@ struct manner {
   struct hole *hole;
   struct seen *seen; /* by temporary */
   uint32_t n_holes;
-  uint64_t ways;    /* of filling those that were crossed off */
-  uint64_t changes; /* of the row */
+  uint64_t ways;    /* combinations of values of the unknowns removed so far */
+  uint64_t changes; /* bound on the changes to the row */
   bool limited;
 };
 
-/* The slot of a reference; TS_NONE: that depends on the state. */
+/* The slot of a reference, or TS_NONE if it depends on the state. */
 static uint32_t slot_of(const struct ir_expr *e) {
   const struct ir_variable *v = e->variable;
   if (e->kind == IR_VARIABLE)
@@ -52,7 +52,8 @@ static bool may_be(const struct hole *h, const struct ir_expr *reference) {
          (h->slot == TS_NONE || slot == TS_NONE || h->slot == slot);
 }
 
-/* A hole that the value of the expression may depend on; as many as there are: none does. */
+/* The index of an unknown that the expression may depend on, or m->n_unknowns if there is
+ * none. */
 static uint32_t hole_in(const struct manner *m, const struct ir_expr *e) {
   uint32_t found = m->n_holes;
   if (e == NULL)
@@ -79,7 +80,7 @@ static void try_values(struct manner *m, uint64_t n) {
   m->changes++;
 }
 
-/* The most values that any slot it may be has. */
+/* The largest number of values among the slots that the unknown may be. */
 static uint64_t values_of(const struct manner *m, const struct hole *h, const uint8_t *row) {
   const uint32_t first = h->slot == TS_NONE ? h->variable->first_slot : h->slot;
   const uint32_t n = h->slot == TS_NONE ? h->variable->length : 1;
@@ -92,7 +93,7 @@ static uint64_t values_of(const struct manner *m, const struct hole *h, const ui
   return most;
 }
 
-/* Whatever holes it depends on are filled with each value. */
+/* Accounts for enumerating all unknowns that the expression depends on. */
 static void with_each(struct manner *m, const struct ir_expr *e) {
   for (uint32_t i; (i = hole_in(m, e)) < m->n_holes; cross_off(m, i)) {
     const uint64_t n = values_of(m, &m->hole[i], NULL);
@@ -101,7 +102,7 @@ static void with_each(struct manner *m, const struct ir_expr *e) {
   }
 }
 
-/* Whether holes_solve() is certain to find the value of the hole, which is this one. */
+/* True if partial_solve() is certain to solve for an unknown, whose index goes to *unknown. */
 static bool is_solved(const struct manner *m, const struct ir_expr *e, uint32_t bits,
                       uint32_t *hole) {
   if (e->kind == IR_NEG || e->kind == IR_CPL)
@@ -126,7 +127,7 @@ static bool is_solved(const struct manner *m, const struct ir_expr *e, uint32_t 
 
 /* ---- steps ---- */
 
-/* What was stored there cannot be seen where something was stored to it afterwards. */
+/* A stored value is not visible if a later step overwrote it. */
 static struct seen seen_in(const struct manner *m, const struct ir_expr *target) {
   struct seen seen = {ALWAYS, ir_type_bits(target->variable->type)};
   for (uint32_t i = 0; i < m->n_holes && seen.when != NEVER; i++)
@@ -143,7 +144,7 @@ static void undo_store(struct manner *m, const struct small_step *s) {
   const struct manner of_itself = {.hole = &any, .n_holes = 1};
   const bool is_element = target->kind == IR_ELEMENT;
   const bool varies = is_element && is_open(&of_itself, target->a);
-  if (varies) /* the index may be another one by now */
+  if (varies) /* the store may have changed its own index */
     try_values(m, v->length);
   else if (is_element)
     with_each(m, target->a);
@@ -186,7 +187,8 @@ static void undo_take(struct manner *m, const struct small_step *s) {
 
 /* ---- with instances ---- */
 
-/* The most values that this field has in a channel that it may be; NULL: in any. */
+/* The number of values of field i in channel c or, if c is NULL, its maximum over all
+ * channels. */
 static uint64_t values_of_field(const struct manner *m, const struct ir_channel *c,
                                 uint32_t i) {
   const struct ir_model *model = m->u->model;
@@ -201,7 +203,7 @@ static uint64_t values_of_field(const struct manner *m, const struct ir_channel 
   return most;
 }
 
-/* Whether what was received there follows from the state. */
+/* True if the state determines field i of the received message. */
 static bool is_told(const struct manner *m, const struct small_step *s, uint32_t i) {
   const struct ir_expr *e = s->operation->value[i];
   if (e->kind == IR_MATCH || e->kind == IR_CONST)
@@ -228,7 +230,7 @@ static void operate(struct manner *m, const struct small_step *s) {
   }
 }
 
-/* All that a channel may have held. */
+/* Accounts for all contents that a channel may have had. */
 static void try_contents(struct manner *m, const struct ir_channel *c) {
   uint64_t messages = 1, contents = 1;
   for (uint32_t i = 0; i < c->n_fields; i++)
@@ -240,7 +242,7 @@ static void try_contents(struct manner *m, const struct ir_channel *c) {
   m->limited |= undo_times(m->ways, m->changes) > UNDO_MOST_TRIED;
 }
 
-/* Whether the slot has the number of one of its channels at all times. */
+/* True if the slot always holds the number of one of the instance's own channels. */
 static bool is_name(const struct apart_seat *seat, uint32_t slot) {
   for (uint32_t i = 0; i < seat->seat->process->n_own_channels; i++)
     if (seat->is_named[i] &&
@@ -249,7 +251,7 @@ static bool is_name(const struct apart_seat *seat, uint32_t slot) {
   return false;
 }
 
-/* Nothing tells what its variables and channels had. */
+/* A termination leaves no trace of the variables and channels of the process. */
 static void end_process(struct manner *m, const struct small_step *s) {
   uint64_t at[TS_MAX_BYTES / 8] = {0}, hole[TS_MAX_BYTES / 64] = {0};
   struct holes_change change[1];
@@ -266,7 +268,7 @@ static void end_process(struct manner *m, const struct small_step *s) {
   }
 }
 
-/* An index means the same element only until something else was stored. */
+/* After another store, an index expression may select a different element. */
 static void forget_indexes(struct manner *m) {
   for (uint32_t i = 0; i < m->n_holes; i++)
     m->hole[i].index = NULL;
@@ -307,7 +309,7 @@ static void undo_step(struct manner *m, const struct small_step *s) {
 
 /* ---- before the first step ---- */
 
-/* The parts of a guard that leave one value only. */
+/* Removes the unknowns that a conjunct of the guard determines. */
 static void hold(struct manner *m, const struct ir_expr *e) {
   if (e == NULL)
     return;
@@ -323,10 +325,10 @@ static void hold(struct manner *m, const struct ir_expr *e) {
   }
 }
 
-/* The rest of the holes, with what their slots may have where the processes were. */
+/* Accounts for the remaining unknowns, with the values possible at the source locations. */
 static void fill(struct manner *m, const struct ir_action *action) {
   uint64_t at[TS_MAX_BYTES / 8] = {0}, hole[TS_MAX_BYTES / 64] = {0};
-  struct holes_change change[2]; /* it has no more moves */
+  struct holes_change change[2]; /* an action has at most two moves */
   struct holes row = {m->u->shape, (uint8_t *)at, hole, change, 0, false};
   for (uint32_t i = 0; i < action->n_moves; i++)
     holes_set(&row, action->move[i].process->location_slot,

@@ -1,8 +1,9 @@
-/* compiled.c - rows before a state, found by compiled code
+/* compiled.c - lists predecessors by calling compiled code
  * (native/emit/backward/predecessors.c).
  *
- * They take the way of the interpreter's rows, so batches, cursors and limits are the same.
- * Where there are instances a row is fired forward, for only that numbers its events.
+ * Its rows are reported through the same functions as the interpreter's, so batches, cursors
+ * and limits behave alike. In a model with instances each row is fired forward, because only
+ * that gives the numbers of its events.
  */
 #include "ir/backward/walk.h"
 

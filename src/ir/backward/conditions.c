@@ -1,9 +1,9 @@
-/* conditions.c - what has to hold between the steps of an event (paths.c), as conditions on
- * the row: guards, that no edge before one is executable (`else`, and in a d_step), that a
- * process is stuck. */
+/* conditions.c - builds IR expressions for the conditions between the steps of an event
+ * (paths.c): guards, that no earlier edge is executable (for `else` and within a d_step), and
+ * that a process is blocked. */
 #include "ir/backward/paths.h"
 
-/* ---- what is asked ---- */
+/* ---- building expressions ---- */
 
 static struct ir_expr *new_expr(const struct ways *w, struct ir_expr e) {
   struct ir_expr *own = ARENA_NEW(w->arena, struct ir_expr);
@@ -21,7 +21,8 @@ static struct ir_expr *number(const struct ways *w, int32_t value) {
   return new_expr(w, (struct ir_expr){.kind = IR_CONST, .value = value});
 }
 
-/* Whether the operation can be done, which is not always; NULL: that is not known here. */
+/* The condition that a buffered channel is not full (send) or not empty (receive). NULL if the
+ * channel is unknown or a rendezvous, or if the receive matches values. */
 static struct ir_expr *room(const struct ways *w, const struct ir_operation *o,
                             const struct ir_channel *c) {
   if (c == NULL || c->capacity == 0)
@@ -63,14 +64,13 @@ bool ways_is_checked(const struct ways *w, const struct ir_process *p,
   return w->u->seats->apart->seat[p->index].is_checked[e - p->edge];
 }
 
-/* Whether it takes more than the row to work it out, or that may fail. */
 bool ways_is_hard(const struct ir_expr *e) {
   return e != NULL && (apart_is_unseen(e) || small_steps_may_fail(e));
 }
 
-/* ---- partners of a handshake ---- */
+/* ---- rendezvous partners ---- */
 
-/* A slot of one byte that no variable has. */
+/* An expression that reads a one-byte slot which belongs to no variable. */
 static struct ir_expr *byte_at(const struct ways *w, uint32_t slot, uint32_t offset) {
   static const struct ir_type byte = {.name = "byte", .bits = 8, .is_signed = false};
   struct ir_variable *v = ARENA_NEW(w->arena, struct ir_variable);
@@ -84,7 +84,7 @@ static struct ir_expr *compared(const struct ways *w, enum ir_expr_kind kind, st
   return new_expr(w, (struct ir_expr){.kind = kind, .span = a->span, .a = a, .b = b});
 }
 
-/* The process is there, and at the location. */
+/* The condition that the process exists and is at the location. */
 static struct ir_expr *is_at(const struct ways *w, const struct ir_process *p,
                              uint32_t location) {
   const struct ir_model *m = w->u->model;
@@ -104,7 +104,7 @@ static struct ir_expr *is_at(const struct ways *w, const struct ir_process *p,
                                                 .location = location}));
 }
 
-/* What is sent, as the field has it; NULL: that is not said by an expression. */
+/* The sent value, truncated to the type of the field. NULL if that cannot be expressed. */
 static struct ir_expr *as_field(const struct ways *w, struct ir_expr *value,
                                 const struct ir_type *type) {
   const struct ir_range has = ir_range(value), fits = ir_type_range(type);
@@ -115,7 +115,7 @@ static struct ir_expr *as_field(const struct ways *w, struct ir_expr *value,
              : compared(w, IR_BAND, value, number(w, (int32_t)((1u << type->bits) - 1)));
 }
 
-/* Whether the receive takes what is sent; NULL: that is not known. */
+/* The condition that the receive accepts the send, or NULL if it cannot be expressed. */
 static struct ir_expr *takes(const struct ways *w, const struct ir_operation *send,
                              uint32_t receive) {
   const struct ir_move *move = w->u->actions->at[receive].move;
@@ -140,7 +140,7 @@ static struct ir_expr *takes(const struct ways *w, const struct ir_operation *se
   return all;
 }
 
-/* Whether a send of a handshake finds a partner, as a condition; NULL: that is not known. */
+/* The condition that a rendezvous send has a partner, or NULL if it cannot be expressed. */
 static struct ir_expr *has_partner(const struct ways *w, uint32_t send) {
   const struct undo *u = w->u;
   const struct ir_move *move = u->actions->at[send].move;
@@ -161,7 +161,8 @@ static struct ir_expr *has_partner(const struct ways *w, uint32_t send) {
 
 /* ---- edges that are not executable ---- */
 
-/* Whether the operation can be done, as a condition; NULL: that is not known. */
+/* The condition that the edge's channel operation is executable, or NULL if it cannot be
+ * expressed. */
 static struct ir_expr *can_be_done(const struct ways *w, const struct ir_process *p,
                                    const struct ir_edge *e) {
   const uint32_t action = action_of(w, p, e);
@@ -173,7 +174,7 @@ static struct ir_expr *can_be_done(const struct ways *w, const struct ir_process
   return e->operation->is_send ? has_partner(w, action) : number(w, 0);
 }
 
-/* Whether an edge of a process is not executable, as a condition; NULL: that is not known. */
+/* The condition that the edge is not executable, or NULL if it cannot be expressed. */
 static struct ir_expr *is_blocked(const struct ways *w, const struct ir_process *p,
                                   const struct ir_edge *e) {
   struct ir_expr *can = e->guard;
@@ -198,8 +199,6 @@ static bool has_else(const struct ir_process *p, uint32_t location, const struct
   return false;
 }
 
-/* The condition that none of the edges from the location is executable, of those before `end`;
- * NULL: that is not known, or (*always) it always holds. */
 struct ir_expr *ways_are_blocked(const struct ways *w, const struct ir_process *p,
                                  uint32_t location, const struct ir_edge *end, bool *always) {
   struct ir_expr *all = NULL;
@@ -218,7 +217,6 @@ struct ir_expr *ways_are_blocked(const struct ways *w, const struct ir_process *
   return all;
 }
 
-/* What has to hold before an edge is taken. False: that is not known. */
 bool ways_condition(const struct ways *w, const struct ir_move *move, struct ir_expr **asked) {
   const struct ir_process *p = move->process;
   const struct ir_edge *e = move->edge;

@@ -1,6 +1,5 @@
-/* confirm.c - what those who go backward stand on: rows that were found, values of holes,
- * and firing a row forward again, where processes come and go.
- */
+/* confirm.c - helpers shared by the code that undoes actions: reporting predecessors,
+ * enumerating unknowns, and confirming a candidate by firing it forward. */
 #include "ir/backward/walk.h"
 
 #include "base/bits.h"
@@ -48,14 +47,14 @@ void undo_with_each(struct walk *w, const struct ir_expr *e, undo_again *go_on, 
   }
 }
 
-/* ---- who lives ---- */
+/* ---- live processes ---- */
 
 uint32_t undo_live(const struct walk *w) {
   const struct ir_model *m = w->u->model;
   return m->live_varies ? (uint32_t)holes_value(&w->row, m->live_slot) : m->n_active;
 }
 
-/* Whether it is this template that sits there, or nobody else can. */
+/* True if the process slot holds this instance's template, or can hold no other. */
 static bool has_tag(const struct walk *w, uint32_t process) {
   const struct apart_seat *s = &w->u->seats->apart->seat[process];
   const struct ir_slot *slot = &w->u->model->slot[s->number];
@@ -67,7 +66,7 @@ bool undo_lives(const struct walk *w, uint32_t process) {
   return w->u->seats->apart->seat[process].number < undo_live(w) && has_tag(w, process);
 }
 
-/* ---- forward again ---- */
+/* ---- firing forward ---- */
 
 static uint32_t length_of(const struct walk *w) {
   const struct ir_model *m = w->u->model;
@@ -90,7 +89,7 @@ void undo_fire(struct walk *w) {
     undo_found(w);
 }
 
-/* Each event of the action. */
+/* Fires every event that starts with w->action, and reports those that lead to the state. */
 static void fire_long(struct walk *w) {
   struct ts_edge edge[UNDO_MOST_FIRED];
   struct ts_batch batch = {.edge = edge, .rows = w->fired, .stride = ts_stride(w->u->shape)};
@@ -111,7 +110,7 @@ static void fire_long(struct walk *w) {
   bits_set(w->others, w->action);
 }
 
-/* ---- what was seen ---- */
+/* ---- duplicate detection ---- */
 
 static uint64_t hash_of(const uint64_t *record, uint32_t n) {
   uint64_t hash = 0;

@@ -1,11 +1,10 @@
-/* count.c - how many states are before a state, most of which are not listed.
+/* count.c - counts predecessor states without listing most of them.
  *
- * Of an action that is undone, holes are left whose values the rest of the row says nothing of:
- * no guard and no index asks for them, and they go with all values of the others. Such a row
- * with its holes is a box (boxes.h), and its states are not gone through. Other holes take each
- * value in turn, in the same order as where states are listed, so that both find the same.
- * Where each row is fired forward, and where there are instances, nothing is known of a row as
- * a whole.
+ * Undoing an action may leave independent unknowns: no guard or index reads them, and each of
+ * their values is compatible with all values of the others. A row with such unknowns is a box
+ * (boxes.h) and is not enumerated. The other unknowns are enumerated in the same order as for
+ * listing, so that both give the same result. No unknown is independent if candidates must be
+ * confirmed by firing, or if the model has instances.
  */
 #include "ir/backward/walk.h"
 
@@ -30,7 +29,7 @@ static bool asks_for(const struct ir_expr *e, const void *context) {
          (at == TS_NONE && of->slot >= v->first_slot && of->slot < v->first_slot + v->length);
 }
 
-/* Whether it depends on the slot if a part of the guard holds. */
+/* True if a conjunct of the guard is still undecided and reads the slot. */
 static bool guard_asks_for(const struct walk *w, const struct ir_expr *e, uint32_t slot) {
   const struct slot_of of = {&w->row, slot};
   if (e == NULL)
@@ -44,8 +43,8 @@ static bool is_paired(const struct walk *w, uint32_t slot) {
   return w->u->pairs != NULL && w->u->pairs->number[slot] != TS_NONE;
 }
 
-/* Whether a value of the slot, that goes with all that is known, does not go with one that
- * another hole may have. */
+/* True if some candidate value of the slot is incompatible with a candidate value of the
+ * unknown `other`. */
 static bool is_tied_to(const struct walk *w, uint32_t slot, uint32_t other) {
   const struct pairs *p = w->u->pairs;
   const uint64_t left = pairs_left(p, &w->row, w->now, other);
@@ -58,7 +57,8 @@ static bool is_tied_to(const struct walk *w, uint32_t slot, uint32_t other) {
   return false;
 }
 
-/* Whether the slot says which element was stored, which not every value may allow. */
+/* True if the slot helps to select the element of a store, which may rule out some of its
+ * values. */
 static bool store_asks_for(const struct walk *w, uint32_t slot) {
   const struct slot_of of = {&w->row, slot};
   for (uint32_t i = 0; i < w->steps->n; i++) {
@@ -97,7 +97,7 @@ uint32_t undo_next_hole(const struct walk *w) {
   return TS_NONE;
 }
 
-/* What a hole may have that nothing else depends on. */
+/* The possible values of an independent unknown. */
 static struct values values_left(const struct walk *w, uint32_t slot) {
   const struct values *all = bounds_at(w->u->bounds, slot, w->row.at);
   if (!is_paired(w, slot))

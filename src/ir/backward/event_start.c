@@ -1,5 +1,6 @@
-/* event_start.c - before the first step of an action that is undone: guards, what is left of
- * the holes, and the test that it leads to where it came from. */
+/* event_start.c - finishes a predecessor once all steps are undone: checks the guards and the
+ * reachability filters, fills the remaining unknowns, and confirms that the event leads to the
+ * state. */
 #include "ir/backward/walk.h"
 
 #include "base/bits.h"
@@ -40,7 +41,7 @@ static void fire(struct walk *w) {
     return;
   }
   if (w->u->is_plain && !w->steps->may_fail) {
-    if (guards_hold(w)) /* all of their parts: a hole may have been filled for a later one */
+    if (guards_hold(w)) /* recheck all conjuncts: a later one may have filled an unknown */
       undo_found(w);
     return;
   }
@@ -52,7 +53,7 @@ static bool may_have(const struct walk *w, uint32_t slot) {
          values_have(bounds_at(w->u->bounds, slot, w->row.at), holes_value(&w->row, slot));
 }
 
-/* Whether the bounds allow what is known of the row. */
+/* True if the known slots of the process are within the bounds for its location. */
 static bool may_be_where_it_is(const struct walk *w, const struct ir_process *p) {
   uint32_t n;
   const uint32_t *slot = bounds_own(w->u->bounds, p, &n);
@@ -62,7 +63,8 @@ static bool may_be_where_it_is(const struct walk *w, const struct ir_process *p)
   return true;
 }
 
-/* Of a later step: bounds say nothing of a process that the event itself has begun. */
+/* True if the process of a later step exists in the row. The bounds do not apply to a process
+ * that the event itself creates. */
 static bool was_there(const struct walk *w, uint32_t action) {
   return undo_lives(w, w->u->actions->at[action].move->process->index);
 }
@@ -103,11 +105,11 @@ static bool goes_together(const struct walk *w) {
   return w->u->pairs == NULL || pairs_allow(w->u->pairs, &w->row, w->now);
 }
 
-/* The rest of the holes. */
+/* Enumerates the remaining unknowns, and fires each complete row. */
 static void fill(struct walk *w) {
   const uint32_t slot = undo_next_hole(w);
   if (slot == TS_NONE) {
-    if (stored_may_be(w)) /* an index may not have been known before */
+    if (stored_may_be(w)) /* an index may have become known only now */
       fire(w);
     return;
   }
@@ -131,7 +133,8 @@ static void fill(struct walk *w) {
   }
 }
 
-/* In a state that is stored they are zero. */
+/* Zeroes the unknown hidden variables. False if a known one is not zero, as it is in every
+ * stored state. */
 static bool hide(struct walk *w) {
   const struct undo_seats *s = w->u->seats;
   for (uint32_t i = 0; s != NULL && i < s->n_hidden; i++) {
@@ -148,8 +151,9 @@ static bool is_committed(const struct walk *w, const struct ir_process *p) {
          p->location[holes_value(&w->row, p->location_slot)].flags & IR_COMMITTED;
 }
 
-/* Whether nobody else had to go first. Locations are never holes, so this is the same for all
- * values of these; and both sides of a handshake are committed, or none. */
+/* False if another, committed process had to move first. Locations are never unknown, so the
+ * answer does not depend on the unknowns. In a rendezvous, both sides are committed or neither
+ * is. */
 static bool has_turn(const struct walk *w) {
   const struct ir_model *m = w->u->model;
   if (!w->u->commits || is_committed(w, w->u->actions->at[w->action].move->process))

@@ -1,13 +1,13 @@
-/* instances.c - going backward where processes come and go, and an event may be several steps.
+/* instances.c - predecessors in models that create processes, where an event may consist of
+ * several steps.
  *
- * The model was taken apart (flatten.h): each seat is a process with slots of its own, and each
- * of its edges an action. An event is a chain of them: while a process keeps control it goes
- * on, and who receives in a handshake goes on for the one who sent. So the last step is undone
- * first; where it began, each step after which control is kept may have come before it, and
- * before the receive of a handshake each send that fits. Where a state may be stored the chain
- * may have begun: the row is fired forward, and each event of its first action that leads to
- * the state by just these steps leads here. What a chain has done is told by a trace of it, so
- * no event is found twice.
+ * In the flattened model (flatten.h) each instance is a process with its own slots, and each of
+ * its edges is an action. An event is a chain of actions: a process continues while it keeps
+ * control, and a rendezvous passes control to the receiver. A chain is undone from its last
+ * step. A step may be preceded by any step after which its process keeps control, and a
+ * rendezvous receive by any matching send. Wherever a state may be stored, the chain may have
+ * begun: the row is fired forward, and each event of the first action that leads to the state
+ * is reported. Rows already met are recorded (undo_is_new()), so that no event is found twice.
  */
 #include "ir/backward/walk.h"
 
@@ -24,10 +24,10 @@ uint32_t undo_where(const struct walk *w, uint32_t process) {
              : TS_NONE;
 }
 
-/* Undoes one more step, before those that are undone. */
+/* Extends the chain backward by one action, and undoes it. */
 static void undo_edge(struct walk *w, uint32_t action);
 
-/* Each step after which its process has control where the action begins. */
+/* Undoes each step that leads to the source of `move` and keeps control. */
 static void go_back(struct walk *w, const struct ir_move *move) {
   const struct undo *u = w->u;
   const uint32_t *start = &u->start[u->first[move->process->index] + move->edge->from];
@@ -36,7 +36,7 @@ static void go_back(struct walk *w, const struct ir_move *move) {
       undo_edge(w, u->order[i]);
 }
 
-/* Each send of a process that is where that would lead to. */
+/* Undoes each send of another process that leads to that process's current location. */
 static void find_sender(struct walk *w) {
   const struct undo *u = w->u;
   for (uint32_t p = 0; p < u->model->n_processes && !undo_is_over(w); p++) {
@@ -52,7 +52,7 @@ static void find_sender(struct walk *w) {
   }
 }
 
-/* All steps of an edge are undone: what was before it. */
+/* Called when an edge is undone: tries everything that may have preceded it. */
 static void link(struct walk *w) {
   const uint32_t action = w->path[w->n_path - 1], mark = w->row.n_changes;
   const struct ir_move *move = w->u->actions->at[action].move;
@@ -106,15 +106,15 @@ void undo_last(struct walk *w, uint32_t action) {
     undo_edge(w, action);
 }
 
-/* ---- making it ---- */
+/* ---- preparation ---- */
 
-/* Whether an edge is executable wherever its process is there. */
+/* True if the edge is executable whenever its process is at its source. */
 static bool is_always_executable(const struct ir_process *p, const struct ir_edge *e) {
   return e->guard == NULL && e->operation == NULL && (e->flags & IR_ENDS) == 0 &&
          p->provided == NULL;
 }
 
-/* By location: whether its process can never be left without a step there. */
+/* By location: true if the process always has an executable edge there. */
 static const bool *never_blocks(const struct ir_model *m, const struct ir_process *p) {
   bool *never = ARENA_ARRAY(m->arena, p->n_locations + (size_t)1, bool);
   for (uint32_t i = 0; i < p->n_edges; i++)
@@ -137,7 +137,7 @@ static const bool *may_rest(const struct ir_model *m, const struct ir_process *p
   return rests;
 }
 
-/* By location: whether its process may have control when it comes there. */
+/* By location: true if some edge that leads there keeps control. */
 static const bool *is_kept(const struct ir_model *m, const struct ir_process *p) {
   bool *kept = ARENA_ARRAY(m->arena, p->n_locations + (size_t)1, bool);
   for (uint32_t i = 0; i < p->n_edges; i++)
@@ -209,7 +209,7 @@ bool undo_open_seats(struct undo *u, const struct ir_model *m, const struct ir_a
   bool *looked = ARENA_ARRAY(m->arena, s->apart->plain->n_processes + (size_t)1, bool);
   for (uint32_t i = 0; i < s->apart->plain->n_processes; i++)
     looked[i] = s->apart->seat[i].is_alone;
-  /* A step may end in the midst of an event, where no pilot has seen the values. */
+  /* A step may end inside an event, where the pilot search has observed no values. */
   u->bounds = bounds_find(u->model, all->actions, shape, all->steps, NULL);
   u->pairs = pairs_find(u->model, all->actions, shape, all->steps, u->bounds, looked);
   return true;

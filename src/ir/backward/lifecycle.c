@@ -1,29 +1,31 @@
-/* lifecycle.c - undoing that a process begins, or ends.
+/* lifecycle.c - undoes the creation and the termination of a process.
  *
- * Who has begun is the youngest, and where it begins, with its arguments and initial values;
- * before that its place was empty. Who has ended was the youngest, at its end, with values that
- * nobody knows any more: they are holes. Its channels had any number of messages, with each
- * value that their fields may have; these are no holes, for steps before the end move them.
+ * A process that was just created is the youngest, at its initial location, with its arguments
+ * and initial values; before that, its process slot was empty. A process that just terminated
+ * was the youngest, and its variables become unknowns. Its channels may have held any number of
+ * messages with any possible field values. These are enumerated at once, because earlier steps
+ * shift messages and cannot do that with unknowns.
  */
 #include "ir/backward/walk.h"
 
-/* A process that begins, while what it does to itself is undone. */
+/* Saves the context of the creator while the initialisation of a new process is undone. */
 struct undo_born {
   const struct undo_born *outer;
   void (*then)(struct walk *);
-  const struct small_steps *steps; /* of the one who runs it */
+  const struct small_steps *steps; /* of the creator */
   struct temporary *temporary;
   uint32_t k, seat;
 };
 
-/* Whether a slot may have had the value. */
+/* True if the slot is unknown or has this value. */
 static bool may_be(const struct walk *w, uint32_t slot, int32_t value) {
   return holes_is(&w->row, slot) || holes_value(&w->row, slot) == value;
 }
 
-/* ---- what a new process has ---- */
+/* ---- the state of a new process ---- */
 
-/* Which of the channels of its own is kept in that element of a variable; TS_NONE: none. */
+/* The index of the instance's own channel whose number is kept in that element of `v`, or
+ * TS_NONE. */
 static uint32_t handle_of(const struct walk *w, uint32_t seat, const struct ir_variable *v,
                           uint32_t element) {
   const struct apart *a = w->u->seats->apart;
@@ -35,7 +37,7 @@ static uint32_t handle_of(const struct walk *w, uint32_t seat, const struct ir_v
   return TS_NONE;
 }
 
-/* The number of its first channel. */
+/* The number of the instance's first channel. */
 static uint32_t first_channel(const struct walk *w, uint32_t seat) {
   const struct apart *a = w->u->seats->apart;
   uint32_t n = a->n_global_channels + 1;
@@ -61,6 +63,8 @@ static bool is_empty(const struct walk *w, const struct ir_channel *c) {
   return c->capacity == 0 || holes_value(&w->row, c->count_slot) == 0;
 }
 
+/* True if the instance may just have been created. Copies its parameters to the temporaries of
+ * the `run`. */
 static bool is_new(struct walk *w, const struct small_step *step, uint32_t seat) {
   const struct ir_process *p = w->u->model->process[seat];
   if (!may_be(w, p->location_slot, (int32_t)p->initial))
@@ -83,9 +87,9 @@ static bool is_new(struct walk *w, const struct small_step *step, uint32_t seat)
   return true;
 }
 
-/* ---- places ---- */
+/* ---- creation ---- */
 
-/* Nobody lives there, after all. */
+/* Empties the process slot of the youngest instance. */
 static void clear_place(struct walk *w, uint32_t seat) {
   const struct ir_process *p = w->u->model->process[seat];
   const struct apart_seat *s = &w->u->seats->apart->seat[seat];
@@ -108,7 +112,8 @@ static void remove_process(struct walk *w, uint32_t k, uint32_t seat) {
   holes_take_back(&w->row, mark);
 }
 
-/* What it did to itself is undone. */
+/* Called when the initialisation is undone: removes the process and resumes undoing the
+ * creator. */
 static void was_born(struct walk *w) {
   const struct undo_born *born = w->born;
   const struct small_steps *steps = w->steps;
@@ -134,7 +139,7 @@ static void undo_start(struct walk *w, uint32_t k, uint32_t seat) {
   w->born = born.outer;
 }
 
-/* The youngest process that there is, if it is of that template; or TS_NONE. */
+/* The youngest live instance if it has this template, otherwise TS_NONE. */
 static uint32_t youngest(const struct walk *w, const struct ir_process *template) {
   const struct apart *a = w->u->seats->apart;
   const uint32_t live = undo_live(w);
@@ -161,7 +166,7 @@ void undo_run(struct walk *w, uint32_t k) {
     remove_process(w, k, seat);
 }
 
-/* ---- ends ---- */
+/* ---- termination ---- */
 
 /* Channel i of the process that ends in step k. */
 static const struct ir_channel *left_channel(const struct walk *w, uint32_t k, uint32_t i) {
@@ -170,7 +175,7 @@ static const struct ir_channel *left_channel(const struct walk *w, uint32_t k, u
 
 static void fill_channels(struct walk *w, uint32_t k, uint32_t i);
 
-/* The first n fields of channel i, counted through its messages, take each value. */
+/* Enumerates the first n fields of channel i, counted across its messages. */
 static void fill_fields(struct walk *w, uint32_t k, uint32_t i, uint32_t n) {
   const struct ir_channel *c = left_channel(w, k, i);
   if (n-- == 0) {
@@ -188,15 +193,15 @@ static void fill_fields(struct walk *w, uint32_t k, uint32_t i, uint32_t n) {
   }
 }
 
-/* Pairs mostly leave one number of messages, which spares the values of all others. Those of a
- * pilot do not hold in the midst of an event. */
+/* The pair analysis usually allows only one channel length, which saves enumerating the
+ * messages for the others. Pairs observed by a pilot search do not hold inside an event. */
 static bool may_end_so(const struct walk *w) {
   const struct undo *u = w->u;
   return u->pairs == NULL || (u->model->assumed != NULL && u->seats->follows[w->path[0]]) ||
          pairs_allow(u->pairs, &w->row, w->now);
 }
 
-/* Each content of its channels, from number i on. */
+/* Enumerates the contents of the process's channels, from channel i on. */
 static void fill_channels(struct walk *w, uint32_t k, uint32_t i) {
   const uint32_t n_channels = w->steps->at[k].process->n_own_channels, mark = w->row.n_changes;
   while (i < n_channels && left_channel(w, k, i)->capacity == 0)

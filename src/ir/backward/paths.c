@@ -1,23 +1,22 @@
-/* paths.c - events of a model with instances, each as one list of small steps.
+/* paths.c - expands the events of a model with instances into paths of small steps.
  *
- * Which steps an event may be is known before the model runs: while its process keeps control
- * the next step is another edge from where it came to, and after a send of a handshake comes a
- * receive of another process. So for each last step the ways that end with it are listed, the
- * last step first, as instances.c finds them in each state; but here all that has to hold in
- * between is a step of its own (SMALL_ASK): guards, that no edge before it was executable
- * (`else`, and in a d_step), that the process is stuck where an event ends although it would
- * keep control. Then an event is undone like an action of one step, and nothing has to be fired
- * forward to know that it leads there.
+ * The steps that can make up an event are known statically: while a process keeps control it
+ * takes another edge from its new location, and a rendezvous send is followed by a receive of
+ * another process. For each final step this file lists the paths that end with it, working
+ * backward as instances.c does for each state. Every condition along a path becomes a step of
+ * its own (SMALL_GUARD): guards, that no earlier edge was executable (for `else` and within a
+ * d_step), and that a process which would keep control is blocked where the event ends. A path
+ * can then be undone like a single action, without firing it forward to confirm it.
  *
- * That cannot be said of all: processes that come, channels that are not known, sorted
- * sends, receives that look for their message, what is asked of other processes, priorities of
- * escapes, and ways that are too long or too many. Then it is said that these are not all.
+ * Process creation, channels not known statically, sorted sends, random receives, expressions
+ * that inspect other processes, escapes, and paths that are too long or too many are
+ * unsupported. The list is then marked incomplete.
  */
 #include "ir/backward/paths.h"
 
 #include "ir/values/instance_steps.h"
 
-/* ---- which actions are taken ---- */
+/* ---- supported actions ---- */
 
 static bool is_hidden(const struct small_step *step) {
   return step->kind == SMALL_STORE && step->expr->variable->is_hidden;
@@ -32,12 +31,12 @@ static bool steps_are_taken(const struct small_steps *steps) {
   return taken;
 }
 
-/* Only the interpreter gives its channels back to a process that has ended. */
+/* Only the interpreter can restore the channels of a terminated process. */
 static bool end_is_taken(const struct ir_move *move) {
   return !(move->edge->flags & IR_ENDS) || move->process->n_own_channels == 0;
 }
 
-/* What else its effects work out must neither fail nor ask for more than the row. */
+/* Assertions and printed values must neither fail to evaluate nor need more than the row. */
 static bool effects_are_taken(const struct ir_edge *e) {
   for (uint32_t i = 0; i < e->n_effects; i++) {
     const struct ir_effect *effect = &e->effect[i];
@@ -74,14 +73,15 @@ static bool is_taken(const struct ways *w, uint32_t action) {
          ways_condition(w, move, &asked);
 }
 
-/* ---- one way ---- */
+/* ---- one path ---- */
 
 static void ask(struct making *m, const struct ir_expr *e) {
   if (e != NULL)
     making_add(m, SMALL_ASK)->expr = e;
 }
 
-/* The steps of an action, with temporaries from `base` on, but for its operation. */
+/* Appends the steps of an action, with fresh temporaries. A rendezvous operation is left
+ * out. */
 static void add_steps(struct ways *w, struct making *m, uint32_t action, bool is_handshake) {
   const struct small_steps *steps = &w->u->steps[action];
   const uint32_t base = making_temporaries(m, steps->n_temporaries);
@@ -104,7 +104,8 @@ static const struct small_step *operation_of(const struct small_steps *steps) {
   return &steps->at[i];
 }
 
-/* The receive: values of the message are in temporaries of the sender. */
+/* Appends a rendezvous receive, which finds the message in the sender's temporaries, from
+ * `sent` on. */
 static void add_received(struct ways *w, struct making *m, uint32_t action, uint32_t sent) {
   const struct small_steps *steps = &w->u->steps[action];
   const struct small_step *operate = operation_of(steps);
@@ -138,7 +139,7 @@ static bool shakes_hands(const struct ways *w, uint32_t action, bool is_send) {
          w->u->seats->apart->constant[action]->capacity == 0;
 }
 
-/* All steps of the path; *before: what holds before the first. */
+/* Appends all steps of the path. *before receives the condition of the first step. */
 static void add_all(struct ways *w, struct making *m, struct ir_expr **before) {
   for (uint32_t i = w->n_path; i-- > 0;) {
     const uint32_t action = w->path[i];
@@ -161,7 +162,8 @@ static void add_all(struct ways *w, struct making *m, struct ir_expr **before) {
   }
 }
 
-/* Who moves, in the order of their first steps, from where to where; 0: too many do. */
+/* Finds the source and target of each process that moves, in the order of their first steps.
+ * Returns their number, or 0 if there are too many. */
 static uint32_t find_moves(const struct ways *w, struct ir_move *move, struct ir_edge *edge) {
   uint32_t n = 0;
   for (uint32_t i = w->n_path; i-- > 0;) {
@@ -176,13 +178,14 @@ static uint32_t find_moves(const struct ways *w, struct ir_move *move, struct ir
       move[n] = (struct ir_move){one->process, &edge[n], one->number};
       n++;
     }
-    edge[k].to = one->edge->flags & IR_ENDS ? 0 : one->edge->to; /* its place is zero then */
+    /* an empty process slot is zero */
+    edge[k].to = one->edge->flags & IR_ENDS ? 0 : one->edge->to;
     edge[k].flags = one->edge->flags & IR_ENDS;
   }
   return n;
 }
 
-/* False: it cannot be said. */
+/* Adds the current path to the list. False if it cannot be expressed or the list is full. */
 static bool add_way(struct ways *w) {
   const uint32_t last = w->path[0], first = w->path[w->n_path - 1];
   const struct ir_move *end = w->u->actions->at[last].move;
@@ -208,7 +211,7 @@ static bool add_way(struct ways *w) {
   return true;
 }
 
-/* ---- all ways ---- */
+/* ---- all paths ---- */
 
 static bool go_on(struct ways *w, uint32_t action);
 
@@ -235,14 +238,15 @@ static bool find_before(struct ways *w, const struct ir_move *move) {
       continue;
     const struct ir_channel *c = u->seats->apart->constant[u->order[i]];
     if (e->operation != NULL && e->operation->is_send && c != NULL && c->capacity == 0)
-      continue; /* who has received goes on */
+      continue; /* control passes to the receiver */
     if (!go_on(w, u->order[i]))
       return false;
   }
   return true;
 }
 
-/* One more step before those of the path; false: not all that is before can be said. */
+/* Prepends the action and lists all paths that continue backward from it. False if the list is
+ * incomplete. */
 static bool go_on(struct ways *w, uint32_t action) {
   const struct undo_seats *s = w->u->seats;
   if (w->n_path == WAYS_STEPS || !is_taken(w, action))
@@ -272,7 +276,7 @@ struct undo_ways undo_ways(const struct undo *u, uint32_t action) {
   return found;
 }
 
-/* ---- what has to be counted together ---- */
+/* ---- groups of actions (union-find) ---- */
 
 static uint32_t first_of(uint32_t *together, uint32_t action) {
   while (together[action] != action)

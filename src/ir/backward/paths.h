@@ -1,6 +1,5 @@
-/* paths.h - events of a model with instances, each as one list of small steps.
- * See paths.c.
- */
+/* paths.h - expands the events of a model with instances into paths, each a single list of
+ * small steps that can be compiled. See paths.c. */
 #ifndef CAIRN_IR_BACKWARD_PATHS_H
 #define CAIRN_IR_BACKWARD_PATHS_H
 
@@ -8,8 +7,8 @@
 
 enum { WAYS_STEPS = 48, WAYS_MOST = 64, WAYS_MOVERS = 4 };
 
-/* What one event does, all of it. Each move says where its process was and where it is
- * then, and the first one's guard what has to hold before the first step. */
+/* A whole event. Each move of `action` gives the source and target location of one process. The
+ * guard of the first move is the condition that must hold before the first step. */
 struct undo_way {
   uint32_t first, last; /* its first and its last action */
   struct ir_action action;
@@ -21,19 +20,20 @@ struct undo_ways {
     struct undo_way *at;
     uint32_t n, capacity;
   } way;
-  bool are_all; /* no other event has this last action */
+  bool are_all; /* the list is complete: no other event ends with this action */
 };
 
-/* Events whose last step is the action, in the arena of the model. */
+/* Lists the events whose last step is `action`. Allocates in the arena of the model. */
 struct undo_ways undo_ways(const struct undo *, uint32_t action);
 
-/* By action: a number that those have in common of which one counts what is before all, if it
- * is asked as ir/backward/instances.c does it. Room for u->actions->n. */
+/* Partitions the actions into groups: those that may be steps of the same event share a group.
+ * The interpreter (ir/backward/instances.c) can only count a group as a whole. Writes the
+ * representative of each action's group to `group`, which has u->actions->n entries. */
 void undo_ways_together(const struct undo *, uint32_t *together);
 
 /* ---- conditions.c ---- */
 
-/* One last action, while its events are listed. */
+/* Context for listing the events that end with one action. */
 struct ways {
   const struct undo *u;
   struct arena *arena;
@@ -41,18 +41,19 @@ struct ways {
   uint32_t path[WAYS_STEPS], n_path; /* actions, the last one first */
 };
 
-/* Both hold, of which either may be NULL. */
+/* The conjunction of two conditions, either of which may be NULL for true. */
 struct ir_expr *ways_both(const struct ways *, struct ir_expr *, struct ir_expr *);
-/* Whether working it out takes more than the row, or may fail; of an edge: whether a check of
- * it was left out. */
+/* True if evaluating the expression needs more than the row, or may fail. */
 bool ways_is_hard(const struct ir_expr *);
+/* True if flattening dropped a run-time check of the edge. */
 bool ways_is_checked(const struct ways *, const struct ir_process *, const struct ir_edge *);
 bool ways_has_escapes(const struct ir_process *, uint32_t location);
-/* The condition that none of the edges from the location is executable, of those before `end`;
- * NULL: that is not known, or (*always) it always holds. */
+/* The condition that no edge from `location` that precedes `end` is executable. Returns NULL if
+ * it cannot be expressed, or if it always holds; *always tells which. */
 struct ir_expr *ways_are_blocked(const struct ways *, const struct ir_process *,
                                  uint32_t location, const struct ir_edge *end, bool *always);
-/* What has to hold before an edge is taken. False: that is not known. */
+/* Sets *condition to what must hold for the edge to be taken, or to NULL for true. False if it
+ * cannot be expressed. */
 bool ways_condition(const struct ways *, const struct ir_move *, struct ir_expr **asked);
 
 #endif

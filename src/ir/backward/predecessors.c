@@ -1,20 +1,18 @@
-/* predecessors.c - going backward: which events lead to a state.
+/* predecessors.c - the interpreter that computes the events leading into a state.
  *
- * An action is undone step by step (small_steps.h), the last one first, on one row. What a
- * store has overwritten is not known then: its slot becomes a *hole*, and what was stored says
- * something about the step that worked it out. That value is compared, if it does not depend on
- * a hole; or solved for the hole, where only additions, subtractions and the like lie between;
- * else the hole takes each value that its slot may ever have (bounds.h), one after the other.
- * So each way of undoing a step is one of several that have no state in common, and no state
- * comes twice.
+ * An action is undone on one row, a small step (small_steps.h) at a time, last first. Undoing a
+ * store makes its slot an *unknown*, and the stored value constrains the step that computed it.
+ * If that step's expression is known, the two are compared. If it depends on an unknown through
+ * invertible operations such as addition, it is solved. Otherwise the unknown takes each value
+ * that its slot can ever have (bounds.h). The branches of this search are disjoint, so no state
+ * is found twice.
  *
- * Before the first step the guards fill holes in the same way, and those that are still left
- * take each value that their slot may have with these locations. Where an action may be a model
- * error, each row is then fired forward by the code of the model, and is a predecessor only if
- * that leads to the state.
+ * Before the first step, the guards fill unknowns in the same way, and the remaining ones take
+ * each value that is possible at the current locations. If the action may cause a model error,
+ * each candidate is then fired forward, and counts only if it leads to the state.
  *
- * States that can never be reached are left out where the bounds show it. Where a hole may have
- * too many values the answer is that it cannot be told.
+ * States that the bounds prove unreachable are left out. If an unknown has too many values, the
+ * result is unknown.
  */
 #include "ir/backward/predecessors.h"
 
@@ -26,7 +24,7 @@
 
 /* ---- undoing ---- */
 
-/* Undoes the steps before number k, the last one first. */
+/* Undoes steps k-1 down to 0. */
 static void undo_before(struct walk *w, uint32_t k);
 
 static bool is_of(const struct ir_expr *e, const void *variable) {
@@ -37,7 +35,7 @@ static bool mentions(const struct ir_expr *e, const struct ir_variable *v) {
   return ir_any_part(e, is_of, v);
 }
 
-/* The element was stored to, if that is what the index was before. */
+/* Continues only if the index of store k selected `element` before the store. */
 static void check_index(struct walk *w, uint32_t k, uint32_t element) {
   const struct ir_expr *index = w->steps->at[k].expr->a;
   const struct ir_value value = holes_known(&w->row, index);
@@ -68,7 +66,7 @@ static void undo_store(struct walk *w, uint32_t k, uint32_t unused) {
   (void)unused;
   if (target->kind == IR_VARIABLE) {
     undo_store_to(w, k, v->first_slot);
-  } else if (mentions(target->a, v)) { /* the index may be another one by now */
+  } else if (mentions(target->a, v)) { /* the store may have changed its own index */
     for (uint32_t i = 0; i < v->length && !undo_is_over(w); i++)
       undo_store_to(w, k, v->first_slot + i);
   } else {
@@ -133,8 +131,8 @@ static void undo_put(struct walk *w, uint32_t k) {
   holes_take_back(&w->row, mark);
 }
 
-/* The first message had each value of field i, and those after it, that was stored as it was.
- */
+/* Restores the first message, from field i on, with each value that agrees with what the
+ * receive stored. */
 static void undo_taken(struct walk *w, uint32_t k, uint32_t i) {
   static const struct temporary lost = {0, false, NULL};
   const struct small_step *step = &w->steps->at[k];
@@ -218,8 +216,7 @@ static void undo_before(struct walk *w, uint32_t k) {
   }
 }
 
-/* Of values that nobody stores, as in a handshake whose receiver takes none, nothing is known.
- */
+/* A value that is never stored, as in a rendezvous whose receiver ignores it, stays unknown. */
 static void forget_temporaries(struct walk *w) {
   for (uint32_t i = 0; i < w->steps->n_temporaries; i++)
     w->temporary[i].known = false;
@@ -227,7 +224,7 @@ static void forget_temporaries(struct walk *w) {
 
 static void undo_action(struct walk *w, uint32_t action) {
   const struct ir_action *a = &w->u->actions->at[action];
-  w->tries = 0; /* each action has its own limits: a list is the same in parts */
+  w->tries = 0; /* limits are per action, so splitting a list into batches does not change it */
   w->filled = w->tried = 0;
   if (w->u->lists && w->u->compiled[action] && w->out != NULL) {
     undo_by_code(w, action);
@@ -256,7 +253,7 @@ static void undo_action(struct walk *w, uint32_t action) {
 
 /* ---- all actions ---- */
 
-/* Room for a walk, on the stack. */
+/* The buffers of a walk, kept on the stack. */
 struct room {
   uint64_t row[TS_MAX_BYTES / 8], fired[TS_MAX_BYTES / 8], hole[TS_MAX_BYTES / 64];
   struct holes_change change[HOLES_CHANGES];
@@ -302,14 +299,14 @@ static struct walk walk_from(const struct undo *u, const struct ts *ts, const ui
   return w;
 }
 
-/* Where the actions that lead to what the process is now are in `start`. */
+/* The location of the process, as in undo_location(). */
 static uint32_t where_is(const struct walk *w, uint32_t process) {
   return w->u->seats != NULL
              ? undo_where(w, process)
              : (uint32_t)holes_value(&w->row, w->u->model->process[process]->location_slot);
 }
 
-/* The number of rows of actions of models with instances that are not compiled. */
+/* undo_count_interpreted() for a model with instances. */
 static uint32_t count_rest(const struct undo *u, const struct ts *ts, const uint8_t *state,
                            uint32_t length) {
   struct room room;
@@ -333,14 +330,15 @@ static uint32_t count_rest(const struct undo *u, const struct ts *ts, const uint
   return begun ? w.n : 0;
 }
 
-/* 0: all; 1: the batch is full; 3: it cannot be told. *n: how many rows there were. */
+/* Lists predecessors from `cursor` on, and adds their number to *n. Returns 0 when done, 1 if
+ * the batch is full, and 3 if the result is unknown. */
 static int32_t undo_all(const struct undo *u, const struct ts *ts, const uint8_t *state,
                         uint32_t length, struct ts_event *cursor, struct ts_batch *out,
                         uint32_t *n) {
   struct room room;
   struct walk w = walk_from(u, ts, state, length, out, &room);
-  /* What was seen for one action is of use for others: a list is then gone through from its
-   * beginning again. */
+  /* With chains, the duplicate set is shared by all actions, so a resumed list must be
+   * recomputed from its beginning. */
   const bool in_one = u->seats != NULL && u->seats->any_long;
   w.skip = cursor->choice;
   for (uint32_t p = 0; p < u->model->n_processes; p++) {
@@ -433,7 +431,7 @@ bool undo_n_sources(const struct undo *u, const struct ts *ts, const uint8_t *st
   return boxes_count(&boxes, states, events);
 }
 
-/* The same of an event of a model with instances, whose last step is not known. */
+/* undo_event() for a model with instances, where the last step of the event is not known. */
 static uint32_t undo_one(struct walk *w, const struct ts_event *event) {
   const struct undo *u = w->u;
   w->only = event;

@@ -1,7 +1,8 @@
-/* predecessors.h - compiled models go backward: which events lead to a state. See
- * predecessors.c.
+/* predecessors.h - computes the events that lead into a state, and their source states, by
+ * undoing actions of the IR. See predecessors.c.
  *
- * Where processes come and go, see instances.c; where all move at once, sync.c.
+ * Models with process instances (Promela) are handled in instances.c, synchronous systems in
+ * sync.c.
  */
 #ifndef CAIRN_IR_BACKWARD_PREDECESSORS_H
 #define CAIRN_IR_BACKWARD_PREDECESSORS_H
@@ -12,39 +13,43 @@
 
 struct undo;
 
-/* In the arena of the model, whose shape is complete. NULL with a sentence: why not. */
+/* Analyses a model whose shape is complete, allocating in its arena. Returns NULL and sets *why
+ * to the reason if the model does not support predecessors. */
 struct undo *ir_undo(const struct ir_model *, const struct ir_actions *,
                      const struct ts_shape *, const char **why);
 
-/* As those of ts_code; the system goes forward by its code. */
+/* These implement the corresponding functions of ts_code. Candidates are confirmed by firing
+ * them with the code of `ts`. */
 int32_t undo_predecessors(const struct undo *, const struct ts *, const uint8_t *state,
                           uint32_t length, struct ts_event *cursor, struct ts_batch *out);
 int32_t undo_all_predecessors(const struct undo *, const struct ts *, const uint8_t *state,
                               uint32_t length, struct ts_event *cursor, struct ts_batch *out);
-/* The number of those rows whose actions compiled code does not count; TS_NONE: that cannot be
- * told. */
+/* Counts the predecessors through the actions that compiled code does not count. TS_NONE if the
+ * count is unknown. */
 uint32_t undo_n_rest(const struct undo *, const struct ts *, const uint8_t *state,
                      uint32_t length);
-/* As ts_code.n_sources(). */
+/* Implements ts_code.n_sources(). */
 bool undo_n_sources(const struct undo *, const struct ts *, const uint8_t *state,
                     uint32_t length, bool all, uint64_t *states, uint64_t *events);
-/* Once it is noted which they are. */
+/* Call after filling in undo.compiled: indexes the actions that are left to the interpreter. */
 void undo_compiled(struct undo *);
-/* How many it does count. */
+/* The number of actions whose predecessors compiled code counts. */
 uint32_t undo_n_compiled(const struct undo *);
+/* Writes to `row` the state from which the event leads to `state`, and returns its length.
+ * Returns 0 if there is none, and TS_NONE if there are several or a limit was exceeded. */
 uint32_t undo_event(const struct undo *, const struct ts *, const uint8_t *state,
                     uint32_t length, struct ts_event, uint8_t *row);
 
-/* How an action is undone, in whatever state. */
+/* The cost of undoing an action, in the worst case over all states. */
 enum undo_way {
-  UNDO_EXACT,   /* nothing that it has overwritten has to be tried */
-  UNDO_TRIES,   /* at most so many states are tried */
-  UNDO_LIMITED, /* the same, and that may be too many: then it cannot be told */
-  UNDO_CANNOT   /* it does what cannot be undone */
+  UNDO_EXACT,   /* no overwritten value has to be enumerated */
+  UNDO_TRIES,   /* at most `n_candidates` states are tried */
+  UNDO_LIMITED, /* likewise, but a limit may be exceeded; then the result is unknown */
+  UNDO_CANNOT   /* the action cannot be undone */
 };
 struct undo_manner {
   enum undo_way way;
-  uint64_t ways; /* UINT64_MAX: that many, or more */
+  uint64_t ways; /* saturates at UINT64_MAX */
 };
 struct undo_manner undo_manner(const struct undo *, uint32_t action);
 

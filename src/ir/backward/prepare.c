@@ -1,9 +1,10 @@
-/* prepare.c - what is known of a model that is to go backward: made once, used by
- * predecessors.c. */
+/* prepare.c - analyses a model once and builds the tables (struct undo) that predecessors.c
+ * uses. */
 #include "ir/backward/walk.h"
 
 #include "ir/backward/predecessors.h"
 
+/* The reason why the model does not support predecessors, or NULL. */
 static const char *why_not(const struct ir_model *m, const struct ts_shape *shape) {
   if (shape->n_slots > TS_MAX_BYTES)
     return "its states are too long";
@@ -28,7 +29,7 @@ static bool any_committed(const struct ir_model *m) {
   return false;
 }
 
-/* Each message has all of its fields. */
+/* True if every operation on a buffered channel gives all fields of the message. */
 static bool is_plain(const struct ir_model *m) {
   for (uint32_t p = 0; p < m->n_processes; p++) {
     const struct ir_process *process = m->process[p];
@@ -47,7 +48,8 @@ static uint32_t leads_to(const struct undo *u, uint32_t action) {
   return move->edge->flags & IR_ENDS ? move->process->n_locations : move->edge->to;
 }
 
-/* Only the common step fires, and it may lead to each location of the first process. */
+/* sort_actions() for a synchronous system: only the joint step fires, and it may lead to any
+ * location of the first process. */
 static const uint32_t *sort_common(const struct undo *u, uint32_t *start) {
   const struct ir_model *m = u->model;
   const uint32_t n = u->first[m->n_processes];
@@ -61,8 +63,8 @@ static const uint32_t *sort_common(const struct undo *u, uint32_t *start) {
   return order;
 }
 
-/* The actions by where their first process is afterwards, but for those that are compiled:
- * where those of each location begin in the order that is given back. */
+/* Returns the uncompiled actions, sorted by the target location of their first process. *start
+ * receives the index at which each location's actions begin. */
 static const uint32_t *sort_actions(const struct undo *u, const uint32_t **start) {
   const struct ir_model *m = u->model;
   const uint32_t n = u->first[m->n_processes];
@@ -87,8 +89,8 @@ static const uint32_t *sort_actions(const struct undo *u, const uint32_t **start
 static const uint32_t *number_locations(const struct ir_model *m) {
   uint32_t *first = ARENA_ARRAY(m->arena, m->n_processes + (size_t)1, uint32_t);
   for (uint32_t p = 0; p < m->n_processes; p++)
-    first[p + 1] =
-        first[p] + m->process[p]->n_locations + 1; /* the last one: ends of processes */
+    first[p + 1] = first[p] + m->process[p]->n_locations +
+                   1; /* the extra location stands for termination */
   return first;
 }
 
@@ -104,7 +106,8 @@ uint32_t undo_n_compiled(const struct undo *u) {
   return n;
 }
 
-/* The same, and nothing is left out because it cannot be reached. */
+/* A copy of `u` that limits values only by their types, and so keeps unreachable
+ * predecessors. */
 static const struct undo *of_types(const struct undo *u, const struct ir_model *m,
                                    const struct ir_actions *actions) {
   struct undo *all = ARENA_NEW(u->model->arena, struct undo);
@@ -117,8 +120,9 @@ static const struct undo *of_types(const struct undo *u, const struct ir_model *
   return all;
 }
 
-/* Of a model without instances. Bounds relate no two processes, so those of the edges alone
- * hold also where all move at once; pairs do not, unless they were observed. */
+/* Prepares a model without instances. Bounds do not relate two processes, so those computed
+ * from single edges also hold in a synchronous system. Pairs do not, unless they were
+ * observed. */
 static void open_plain(struct undo *u, const struct ir_model *m,
                        const struct ir_actions *actions) {
   const struct ts_shape *shape = u->shape;

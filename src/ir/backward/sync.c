@@ -1,13 +1,15 @@
-/* sync.c - undoing the common step of a synchronous system.
+/* sync.c - undoes the joint step of a synchronous system.
  *
- * All edges read the old state, so they cannot be undone one after the other. The row is the
- * old state from the start, with a hole for each location, and for each slot that an edge to
- * where its process is now may write. Each process in turn takes each such edge, which is done
- * forward on the row and taken back: what it stores must be what the state has, for two that
- * write one slot are a model error. Where it reads a hole, that is solved for or takes each
- * value, and the edge is done anew. A slot that nobody is left to write had the value it has.
+ * All edges read the old state, so they cannot be undone in sequence. Instead the row
+ * represents the old state throughout. It starts with an unknown for each location, and for
+ * each slot that an edge into a current location may write. Each process in turn tries each
+ * such edge, which is run forward on the row and rolled back. What it stores must match the
+ * state, since two writes to one slot are a model error. If it reads an unknown, that is solved
+ * for or enumerated, and the edge is run again. A slot that no remaining edge can write is
+ * unchanged.
  *
- * Two ways differ in an edge or in a value, so no event comes twice. Each is fired forward.
+ * Any two branches differ in an edge or a value, so no event is found twice. Each candidate is
+ * confirmed by firing it.
  */
 #include "ir/backward/walk.h"
 
@@ -15,26 +17,26 @@
 
 struct common {
   struct walk *w;
-  uint32_t n_open;   /* the first so many changes of the row made holes of variables */
-  uint32_t *writers; /* by slot: stores that write it, or still may */
+  uint32_t n_open;   /* this many initial changes of the row made variables unknown */
+  uint32_t *writers; /* by slot: the number of stores that write it, or still may */
   uint32_t *stored;  /* slots that the chosen edges have written */
   uint32_t n_stored;
 };
 
-/* The edge of a process, and those of the processes before it. */
+/* The edge chosen for a process, linked to the choices for earlier processes. */
 struct chosen {
   const struct ir_move *move;
   const struct chosen *before;
 };
 
-/* The hole at which an edge got stuck. */
+/* The unknown that kept an edge from being evaluated. */
 struct need {
-  uint32_t slot; /* TS_NONE: none, the edge does not lead to the state */
+  uint32_t slot; /* TS_NONE if instead the edge does not lead to the state */
   bool is_solved;
   int32_t only;
 };
 
-/* ---- who may write what ---- */
+/* ---- possible writers ---- */
 
 static int32_t value_after(const struct walk *w, uint32_t slot) {
   return (int32_t)ts_value(&w->u->shape->slot[slot], w->after);
@@ -44,7 +46,7 @@ static bool leads_here(const struct walk *w, const struct ir_move *move) {
   return value_after(w, move->process->location_slot) == (int32_t)move->edge->to;
 }
 
-/* The slots of which an effect writes one. */
+/* The range of slots in which an effect writes one. */
 static struct ts_range targets(const struct ir_effect *effect) {
   if (effect->kind != IR_ASSIGN)
     return (struct ts_range){0, 0};
@@ -72,9 +74,9 @@ static void count_process(struct common *c, uint32_t p, int32_t more) {
       count_edge(c, actions->at[i].move->edge, more);
 }
 
-/* ---- what follows for the row ---- */
+/* ---- propagation ---- */
 
-/* Fills the slot if it is a hole; whether it has the value then. */
+/* Sets the slot to `value` if it is unknown. False if it has a different value. */
 static bool have(struct holes *row, uint32_t slot, int32_t value) {
   if (holes_is(row, slot))
     holes_set(row, slot, value);
@@ -86,7 +88,7 @@ static bool may_have(const struct walk *w, uint32_t slot) {
          values_have(bounds_at(w->u->bounds, slot, w->row.at), holes_value(&w->row, slot));
 }
 
-/* Fills the holes that have one value only by now; false: there is no such state. */
+/* Fills the unknowns that are now determined. False on a contradiction. */
 static bool settle(struct common *c, const struct chosen *chosen) {
   struct walk *w = c->w;
   for (uint32_t i = 0; i < c->n_open; i++) {
@@ -120,10 +122,11 @@ static void with_each(struct common *c, const struct chosen *chosen, uint32_t sl
   }
 }
 
-/* ---- when all have an edge ---- */
+/* ---- complete choices ---- */
 
-/* As the code of the model numbers it: a digit for each process counts its enabled edges. Where
- * a guard fails or the number is too large, the step is a model error whatever this says. */
+/* The choice number that the model's code gives this event: a mixed-radix number with one digit
+ * per process, the rank of its edge among the enabled ones. If a guard fails or the number
+ * overflows, the step is a model error and the result does not matter. */
 static uint32_t choice_of(const struct walk *w, const struct chosen *chosen) {
   const struct ir_actions *actions = w->u->actions;
   uint32_t choice = 0;
@@ -142,7 +145,7 @@ static uint32_t choice_of(const struct walk *w, const struct chosen *chosen) {
   return choice;
 }
 
-/* The holes that no effect has read. */
+/* Enumerates the unknowns that no effect has read, and fires each complete row. */
 static void fill(struct common *c, const struct chosen *chosen) {
   struct walk *w = c->w;
   for (uint32_t i = 0; i < c->n_open; i++) {
@@ -154,7 +157,7 @@ static void fill(struct common *c, const struct chosen *chosen) {
       return;
     }
   }
-  /* One guard may have filled the last hole of another one, which was asked before it. */
+  /* A guard may have filled the last unknown of one that was checked earlier. */
   if (!settle(c, chosen) || !undo_may_fire(w))
     return;
   w->event = (struct ts_event){w->action, choice_of(w, chosen)};
@@ -172,6 +175,8 @@ static bool is_last_store(const struct ir_edge *edge, uint32_t effect, uint32_t 
   return true;
 }
 
+/* Runs assignment i of the edge on the row. False if it contradicts the state, or needs an
+ * unknown, which *need then describes. */
 static bool assign(struct walk *w, const struct ir_edge *edge, uint32_t i, struct need *need) {
   const struct ir_effect *e = &edge->effect[i];
   const struct ir_type *type = e->target->variable->type;
@@ -193,8 +198,8 @@ static bool assign(struct walk *w, const struct ir_edge *edge, uint32_t i, struc
   return false;
 }
 
-/* Whether the edge stores what the state has; then its slots are added to c->stored. The row
- * stays as it is. */
+/* True if the edge stores the values that the state has; its slots are then added to c->stored.
+ * Leaves the row unchanged. */
 static bool fits(struct common *c, const struct ir_move *move, struct need *need) {
   struct holes *row = &c->w->row;
   const uint32_t mark = row->n_changes;
@@ -227,7 +232,7 @@ static void take_edge(struct common *c, const struct chosen *chosen) {
   const uint32_t first = c->n_stored;
   struct need need = {.slot = TS_NONE};
   if (fits(c, chosen->move, &need)) {
-    count_edge(c, chosen->move->edge, -1); /* it is known now which elements it writes */
+    count_edge(c, chosen->move->edge, -1); /* the elements that it writes are now known */
     for (uint32_t i = first; i < c->n_stored; i++)
       c->writers[c->stored[i]]++;
     if (settle(c, chosen))
@@ -241,9 +246,9 @@ static void take_edge(struct common *c, const struct chosen *chosen) {
   }
 }
 
-/* ---- all ---- */
+/* ---- all processes ---- */
 
-/* Each edge of the next process. */
+/* Tries each edge of the next process. */
 static void choose(struct common *c, const struct chosen *before) {
   const struct ir_model *m = c->w->u->model;
   const struct ir_actions *actions = c->w->u->actions;
@@ -286,9 +291,10 @@ void undo_common(struct walk *w, uint32_t action) {
   holes_take_back(&w->row, 0);
 }
 
-/* ---- without a state ---- */
+/* ---- static estimate ---- */
 
-/* Each store has overwritten some value of one of its slots. */
+/* Bounds the candidates of an edge: each store overwrote some value of one of its target
+ * slots. */
 static uint64_t ways_of_edge(const struct undo *u, const struct ir_edge *edge) {
   uint64_t ways = 1;
   for (uint32_t i = 0; i < edge->n_effects; i++) {

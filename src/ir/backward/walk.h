@@ -1,5 +1,5 @@
-/* walk.h - one action while it is undone. Private to this folder; see predecessors.c.
- */
+/* walk.h - the tables and the working state for undoing an action. Used only by this folder and
+ * native/emit/backward; see predecessors.c. */
 #ifndef CAIRN_IR_BACKWARD_WALK_H
 #define CAIRN_IR_BACKWARD_WALK_H
 
@@ -9,20 +9,21 @@
 #include "ir/values/pairs.h"
 #include "ir/values/partial_state.h"
 
-/* For one hole that an index or a calculation depends on: values; and for one action: values of
- * all these together, rows that are tried, values that holes are filled with at its beginning,
- * and temporaries. All but the last are more where nothing is left out: a variable of 16 bits,
- * or two of eight. */
+/* Limits. The first five bound, in order: the values of one unknown that an index or a
+ * calculation depends on; and, per action, the values of all such unknowns together, the
+ * candidate states, the values given to unknowns before the first step, and the temporaries.
+ * For unfiltered predecessors all but the last are scaled up (undo.limit_scale), enough for one
+ * variable of 16 bits or two of eight. */
 enum {
   UNDO_MOST_VALUES = 4096,
   UNDO_MOST_TRIED = 16384,
   UNDO_MOST_TRIES = 256,
   UNDO_MOST_FILLED = 1024,
   UNDO_MOST_TEMPORARIES = 256,
-  /* Steps of one event, and steps that are undone for one last step; words of a trace. */
+  /* Steps in one event, and steps undone for one final step. */
   UNDO_MOST_STEPS = 128,
   UNDO_MOST_WORK = 4096,
-  UNDO_MOST_FIRED = 64, /* at a time */
+  UNDO_MOST_FIRED = 64, /* events fired in one batch */
   UNDO_SEEN_WORDS = 1 << 15,
   UNDO_SEEN_PLACES = 1 << 11,
   UNDO_MOST_FIELDS = 32,
@@ -30,96 +31,107 @@ enum {
   UNDO_PATIENCE = 16
 };
 
-/* Of a model with instances. */
+/* Additional tables for a model with process instances. */
 struct undo_seats {
   const struct apart *apart;
-  const struct small_steps *start; /* by process: what it does to itself when it begins */
-  const bool *is_long;             /* by action: an event may be more than it */
-  const bool *rests;               /* by action: a state may be stored where it begins, */
-  const bool *goes_on;             /* and it never is where the action ends; */
-  const bool *follows;             /* its process may have had control there already */
-  const uint32_t *hidden;          /* slots that are zero in every state */
+  /* by process: the steps that initialise it when it is created */
+  const struct small_steps *start;
+  const bool *is_long;    /* by action: its event may include further steps */
+  const bool *rests;      /* by action: a state may be stored at its source location */
+  const bool *goes_on;    /* by action: no event ends with it */
+  const bool *follows;    /* by action: its process may already have control at its source */
+  const uint32_t *hidden; /* slots that are zero in every state */
   uint32_t n_hidden;
   bool any_long;
 };
 
-/* Rows of one state, with what they were seen for: a table by hash. */
+/* A hash set of the partial states met while undoing one state, each with a tag. */
 struct undo_seen {
   uint32_t n;
-  uint32_t place[UNDO_SEEN_PLACES]; /* number of a record, from 1 on */
-  uint64_t record[UNDO_SEEN_WORDS]; /* what for, the row, and its holes */
+  uint32_t place[UNDO_SEEN_PLACES]; /* record numbers, from 1; 0 if empty */
+  uint64_t record[UNDO_SEEN_WORDS]; /* each record: the tag, the row, the bitmap of unknowns */
 };
 
+/* The results of analysing a model, shared by all walks. */
 struct undo {
-  const struct ir_model *model;   /* without instances */
-  const struct undo_seats *seats; /* NULL: it never had any */
+  const struct ir_model *model;   /* flattened: it has no instances */
+  const struct undo_seats *seats; /* NULL if the original model has none */
   const struct ir_actions *actions;
   const struct ts_shape *shape;
   const struct small_steps *steps; /* by action */
   const struct bounds *bounds;
-  const struct pairs *pairs; /* NULL: not known */
-  const uint32_t *first;     /* by process: its locations in `start` */
-  const uint32_t *start; /* by location: where the actions that lead there begin in `order` */
+  const struct pairs *pairs; /* NULL if not available */
+  const uint32_t *first;     /* by process: the index of its first location in `start` */
+  const uint32_t *start; /* by location: where the actions that lead to it begin in `order` */
   const uint32_t *order;
-  bool commits;  /* some location is committed */
-  bool is_plain; /* an action is done where it has its turn, guards hold, and no step fails */
-  uint32_t patience; /* so many times as many values as said above, and its square of rows */
-  const struct undo *all; /* the same, but that nothing is known of what can be reached */
-  bool *compiled;         /* by action: what is before it is counted by compiled code; */
-  bool lists;             /* and listed, too */
+  bool commits; /* some location is committed */
+  /* an action fires whenever it has its turn, its guards hold and no step fails */
+  bool is_plain;
+  uint32_t patience;      /* multiplies the limits on values; its square, those on candidates */
+  const struct undo *all; /* the variant without reachability filters */
+  bool *compiled;         /* by action: compiled code counts its predecessors */
+  bool lists;             /* compiled code also lists them */
   bool has_rest;
-  const uint32_t *rest_start, *rest; /* as `start` and `order`, without these */
+  /* like `start` and `order`, but without compiled actions */
+  const uint32_t *rest_start, *rest;
 };
 
+/* An intermediate value of an action, as far as the steps undone so far reveal it. */
 struct temporary {
   int32_t value;
   bool known;
-  const struct ir_type *type; /* it was cut to */
+  const struct ir_type *type; /* the type it was truncated to, or NULL */
 };
 
-/* A message that a receive has taken, and nobody has sent yet. */
+/* The message of a rendezvous whose receive has been undone, but not yet its send. */
 struct undo_offer {
-  const struct ir_channel *is; /* its channel; NULL: there is none */
-  uint32_t receiver;           /* its slot */
+  const struct ir_channel *is; /* NULL if there is no offer */
+  uint32_t receiver;           /* the receiver's process slot */
   struct temporary value[UNDO_MOST_FIELDS];
 };
 
+/* A backtracking search for the predecessors of the state `after`. Steps are undone in place on
+ * `row`. */
 struct walk {
   struct holes row;
   const struct undo *u;
   const struct ts *ts;
   const uint8_t *after;
   uint32_t length;
-  uint8_t *fired, *now; /* room; what pairs_read() says of the state */
+  uint8_t *fired, *now; /* scratch rows for firing; the result of pairs_read() for the state */
   struct temporary *temporary, *all_temporaries;
   const struct small_steps *steps;
   uint32_t action;
-  uint32_t skip, n;     /* rows of this action to leave out, and found so far */
-  uint32_t tries;       /* rows of this action that were tried, */
-  uint64_t filled;      /* and values that holes were filled with, at the beginning of it */
-  uint64_t tried;       /* and within it */
-  struct ts_batch *out; /* NULL: they are only counted */
-  struct boxes *boxes;  /* NULL, or where rows are put together with the holes left of them */
+  uint32_t skip, n;     /* predecessors of this action to skip, and found so far */
+  uint32_t tries;       /* candidate states tried for this action */
+  uint64_t filled;      /* values given to unknowns before its first step */
+  uint64_t tried;       /* values given to unknowns between its steps */
+  struct ts_batch *out; /* NULL to count only */
+  struct boxes *boxes;  /* if not NULL, collects rows with their remaining unknowns */
   bool full, cannot;
-  /* Undoes the steps before number k, the last one first. */
+  /* Undoes steps k-1 down to 0. */
   void (*undo_before)(struct walk *, uint32_t k);
-  /* Where there are instances: the steps of the event, the last one first. */
+  /* With instances: the actions of the event, the last one first. */
   uint32_t path[UNDO_MOST_STEPS], n_path, work, n_temporaries;
   struct undo_seen *seen;
-  uint64_t *others;            /* all actions, as the skip of ts_code.successors */
-  void (*then)(struct walk *); /* when all of the steps in hand are undone; NULL: begin */
+  uint64_t *others; /* a `skip` set for ts_code.successors, holding all actions */
+  /* called when all of `steps` are undone; NULL means undo_event_start() */
+  void (*then)(struct walk *);
   const struct undo_born *born;
   struct undo_offer offer;
-  struct ts_event event; /* that was found */
-  uint32_t before;       /* how long the state before is */
+  struct ts_event event; /* the event that was found */
+  uint32_t before;       /* the length of the predecessor */
+  /* If not NULL, only this event is wanted. */
   const struct ts_event *only;
 };
 
+/* True if the batch is full or a limit was exceeded. */
 static inline bool undo_is_over(const struct walk *w) {
   return w->full || w->cannot || w->row.spent;
 }
 
-/* Whether a hole within the action is to have each of these; else it cannot be told. */
+/* Charges the enumeration of `values` to the limits. False, with w->gave_up set, if that
+ * exceeds them. */
 static inline bool undo_may_try(struct walk *w, const struct values *values) {
   const uint64_t n = values_count(values), patience = w->u->patience;
   w->tried += n;
@@ -127,13 +139,13 @@ static inline bool undo_may_try(struct walk *w, const struct values *values) {
   return !w->cannot;
 }
 
-/* Whether one more row is to be tried; else it cannot be told. */
+/* Charges one more candidate state. False, with w->gave_up set, if there are too many. */
 static inline bool undo_may_fire(struct walk *w) {
   w->cannot |= ++w->tries > w->u->patience * w->u->patience * UNDO_MOST_TRIES;
   return !w->cannot;
 }
 
-/* Of numbers of ways; UINT64_MAX: that many, or more. */
+/* Arithmetic that saturates at UINT64_MAX. */
 static inline uint64_t undo_times(uint64_t a, uint64_t b) {
   return b > 0 && a > UINT64_MAX / b ? UINT64_MAX : a * b;
 }
@@ -142,61 +154,67 @@ static inline uint64_t undo_plus(uint64_t a, uint64_t b) {
   return a > UINT64_MAX - b ? UINT64_MAX : a + b;
 }
 
-/* The row is found if w->event leads from it to the state. */
+/* Reports the row as a predecessor if firing w->event from it yields the state. */
 void undo_fire(struct walk *);
 
-/* All steps are undone: finds the rows that lead to the state. */
+/* Call when all steps are undone: fills the remaining unknowns and reports the predecessors. */
 void undo_begin(struct walk *);
 
-/* Finds the rows of an action by compiled code. */
+/* Lists the predecessors through an action by calling compiled code. */
 void undo_by_code(struct walk *, uint32_t action);
 
 typedef void undo_again(struct walk *, uint32_t k, uint32_t argument);
-/* Something depends on a hole: goes on with each value that it may have. */
+/* Picks an unknown that the expression depends on, and calls `resume` with each of its possible
+ * values. */
 void undo_with_each(struct walk *, const struct ir_expr *, undo_again *go_on, uint32_t k,
                     uint32_t argument);
 
-/* Fills holes for which a part of a guard has only one value; false: a part does not hold. */
+/* Fills the unknowns that a conjunct of the guard determines. False if a conjunct is known to
+ * be false. */
 bool undo_holds(struct walk *, const struct ir_expr *);
 
-/* The hole to be filled next: any, or (w->boxes) one on which something depends still. TS_NONE:
- * there is none. */
+/* The next unknown to fill, or TS_NONE. When boxes are collected, independent unknowns are left
+ * unfilled. */
 uint32_t undo_next_hole(const struct walk *);
-/* Adds the row to w->boxes, with the values that its holes may have. */
+/* Adds the row to w->boxes, with the possible values of its unknowns. */
 void undo_add_box(struct walk *);
 
-/* Undoes all events of the common step of a synchronous system; the row has no changes yet. */
+/* Undoes all events of the joint step of a synchronous system. The row must have no changes
+ * yet. */
 void undo_common(struct walk *, uint32_t action);
-/* The most rows that it fires, in whatever state. */
+/* An upper bound on the candidates that undo_joint_step() fires in any state. */
 uint64_t undo_common_ways(const struct undo *);
 
 /* ---- with instances ---- */
 
-/* Makes the model, its actions, steps and seats; `reached`: for states that can be reached
- * only. */
+/* Flattens the model and sets u->model, actions, steps and instances. With `reached`, the
+ * tables need only hold for reachable states. */
 void undo_take_apart(struct undo *, const struct ir_model *, const struct ir_actions *,
                      bool reached);
-/* Makes all that is needed; false: there are too many actions. */
+/* Flattens the model and runs the value analyses. False if there are too many actions. */
 bool undo_open_seats(struct undo *, const struct ir_model *, const struct ir_actions *,
                      const struct ts_shape *);
-/* Where the actions that may have been the last of a process are in `start`; the number of its
- * locations: it has just come to its end. TS_NONE: it does not live. */
+/* The location of a process, as an offset into its part of `start`. Returns its number of
+ * locations if it may just have terminated, and otherwise TS_NONE if it does not exist. */
 uint32_t undo_where(const struct walk *, uint32_t process);
 /* Undoes all events whose last step is the action. */
 void undo_last(struct walk *, uint32_t action);
-/* Undoes these steps, with temporaries that nobody else has. */
+/* Undoes the steps, using a fresh range of temporaries. */
 void undo_with_room(struct walk *, const struct small_steps *);
-/* Whether the row was not seen yet for that; there is too much to remember: w->cannot. */
+/* Records the row under `tag`. False if it was recorded before, or if the set is full, which
+ * sets w->gave_up. */
 bool undo_is_new(struct walk *, uint32_t what_for);
-/* Looks whether the row leads to the state. */
+/* Fires w->action from the row, and reports each event that leads to the state. */
 void undo_fire_seats(struct walk *);
-/* A row that leads to the state, by w->event. */
+/* Reports the row as a predecessor, through w->event. */
 void undo_found(struct walk *);
 
+/* The number of live processes in the row. */
 uint32_t undo_live(const struct walk *);
-/* Whether the process of that seat is there in the row. */
+/* True if this instance exists in the row. */
 bool undo_lives(const struct walk *, uint32_t process);
 
+/* Undo step k: a channel operation, a `run`, or the termination of a process. */
 void undo_operate(struct walk *, uint32_t k, uint32_t unused);
 void undo_run(struct walk *, uint32_t k);
 void undo_end(struct walk *, uint32_t k);

@@ -1,13 +1,12 @@
-/* array_writes.c - elements of one array of which an action writes several.
+/* array_writes.c - alias analysis for actions that write several elements of one array.
  *
- * Which element an index names is known only when the C code runs. That two of them are the
- * same, or are not, mostly follows from their texts: of `a[i] = a[i + 1]` it is never the same
- * element, whatever i is. Where it does not follow, it is decided while the code is printed,
- * and what follows is printed for both cases, one after the other; each begins with a test that
- * leaves it where it is the other one. In every case it is known of all changed elements of an
- * array that no two of them are the same.
+ * An index is known only at run time, but whether two indexes are equal usually follows from
+ * their expressions: the two elements in `a[i] = a[i + 1]` differ for every i. Otherwise the
+ * generator splits into two cases and emits the code for each, with a test that rejects the
+ * other. Within each case, the changed elements of an array are therefore all distinct.
  *
- * An index is taken as a sum of parts with factors, of 32 bits as all that is worked out.
+ * Indexes are compared as linear combinations of subexpressions, modulo 2^32 like all
+ * arithmetic.
  */
 #include "native/emit/backward/predecessors.h"
 
@@ -43,7 +42,7 @@ bool before_asks_where(const struct ir_expr *e) {
   return ir_any_part(e, is_at, NULL);
 }
 
-/* Whether both have the same value in each state, by their texts. */
+/* True if the expressions are structurally equal, and so have the same value in every state. */
 static bool is_same(const struct ir_expr *a, const struct ir_expr *b, uint32_t depth) {
   if (a == NULL || b == NULL)
     return a == b;
@@ -115,7 +114,7 @@ static void add_to(struct sum *sum, const struct ir_expr *e, uint32_t factor, ui
   }
 }
 
-/* How a sum is to 0. */
+/* Compares a sum with 0. */
 static enum before_relation to_zero(const struct sum *sum) {
   if (sum->is_too_long)
     return BEFORE_UNKNOWN;
@@ -125,7 +124,8 @@ static enum before_relation to_zero(const struct sum *sum) {
   return sum->constant == 0 ? BEFORE_SAME : BEFORE_DIFFERENT;
 }
 
-/* How the changed slot is to the element of this number, or with this index. */
+/* Compares the changed slot with the element at `index` or, if that is NULL, with number
+ * `element`. */
 static enum before_relation relate(const struct before_slot *c, const struct ir_variable *v,
                                    const struct ir_expr *index, uint32_t element) {
   struct sum sum = {.constant = index == NULL ? element : 0};
@@ -151,7 +151,8 @@ enum before_relation before_relate(const struct before_slot *c, const struct ir_
 
 /* ---- cases ---- */
 
-/* Decides whether two C expressions are the same, which the code then tests. */
+/* Returns whether the current case assumes two C expressions equal, and emits the test of that
+ * assumption. */
 static bool decide(struct before *b, const char *one, const char *other) {
   if (b->decided == BEFORE_DECISIONS) {
     b->fails = true;
@@ -202,7 +203,7 @@ struct before_slot *before_same(struct before *b, const struct ir_variable *v,
   return NULL;
 }
 
-/* ---- what was read ---- */
+/* ---- reads ---- */
 
 struct element {
   const struct ir_variable *variable;
@@ -217,7 +218,7 @@ static bool may_read(const struct ir_expr *e, const void *context) {
   return (int64_t)one->at >= r.low && (int64_t)one->at <= r.high;
 }
 
-/* Whether a step has the value of the element in some expression. */
+/* True if an expression of the step may read the element. */
 static bool step_reads(const struct small_step *s, const struct element *one) {
   if (s->kind == SMALL_STORE)
     return s->expr->kind == IR_ELEMENT && ir_any_part(s->expr->a, may_read, one);

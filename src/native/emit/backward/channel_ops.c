@@ -1,16 +1,15 @@
-/* channel_ops.c - undoing an operation on a channel, and the end of a process, as C code.
+/* channel_ops.c - emits C code that undoes a channel operation or the termination of a process.
  *
- * The channel has places and is always the same, messages come out in the order in which they
- * went in. The message that was sent is the last one, read where it is. One that was received
- * is put back only for a list, for nothing reads it: what is known of each of its values is
- * compared with what the field ever has, and where nothing is known each row stands for as many
- * as the field has values.
+ * The channel is buffered, FIFO and statically known. A sent message is the last one, and is
+ * read in place. A received message is put back only for listing, since nothing else reads it.
+ * A known field is checked against the values that the field can ever have; an unknown field
+ * multiplies the count by their number.
  */
 #include "native/emit/backward/predecessors.h"
 
 #include <stdio.h>
 
-/* ---- a process that has ended ---- */
+/* ---- termination ---- */
 
 void before_end(struct before *b, const struct small_step *step) {
   const struct ir_process *p = step->process;
@@ -33,7 +32,8 @@ void before_end(struct before *b, const struct small_step *step) {
 
 /* ---- operations ---- */
 
-/* Field f of a message in `base`, which is "s" or "row"; `message`: its number, in C. */
+/* C code for field f of a message. `base` is "s" or "row", and `message` is C code for its
+ * position. */
 static struct before_text cell(const struct before *b, const struct ir_channel *c, uint32_t f,
                                const char *base, const char *message) {
   const struct ts_slot *s = &b->e->shape->slot[ir_channel_cell(c, 0, f).slot];
@@ -60,7 +60,7 @@ static bool is_count(const struct ir_expr *e, const void *unused) {
   return e->kind == IR_COUNT;
 }
 
-/* The number of messages is another one from now on: q%u and `more`. */
+/* Sets the channel's length in the row to q<name> plus or minus one, by the sign of `delta`. */
 static void count(struct before *b, const struct ir_channel *c, uint32_t name, int more) {
   for (uint32_t i = 0; i < b->changed.n; i++)
     if (ir_any_part(b->changed.at[i].expr, is_count, NULL))
@@ -90,7 +90,8 @@ static void undo_send(struct before *b, const struct small_step *step, uint32_t 
   count(b, c, name, -1);
 }
 
-/* The field had that value, if it ever has. */
+/* Rejects a value that the field can never have; for listing, writes it to the first
+ * message. */
 static void need_field(struct before *b, const struct ir_channel *c, uint32_t f,
                        const char *value) {
   before_need(b, bounds_ever(b->u->bounds, ir_channel_cell(c, 0, f).slot), value, "");
@@ -98,6 +99,7 @@ static void need_field(struct before *b, const struct ir_channel *c, uint32_t f,
     emit_line(b->e, "%s = %s;", cell(b, c, f, "row", "0").at, value);
 }
 
+/* The receive matched field f against the expression. */
 static void wanted(struct before *b, const struct ir_channel *c, uint32_t f,
                    const struct ir_expr *e) {
   char value[32];
@@ -109,6 +111,7 @@ static void wanted(struct before *b, const struct ir_channel *c, uint32_t f,
   need_field(b, c, f, value);
 }
 
+/* The receive stored field f, and `t` holds the result. */
 static void stored(struct before *b, const struct ir_channel *c, uint32_t f,
                    const struct before_temporary *t) {
   const uint32_t name = b->names++;
@@ -123,7 +126,7 @@ static void stored(struct before *b, const struct ir_channel *c, uint32_t f,
   need_field(b, c, f, value);
 }
 
-/* Nobody knows what it was. */
+/* The value of field f left no trace in the state. */
 static void lost(struct before *b, const struct ir_channel *c, uint32_t f) {
   const struct values *values = bounds_ever(b->u->bounds, ir_channel_cell(c, 0, f).slot);
   if (values_is_none(values)) {
@@ -155,7 +158,7 @@ static void undo_receive(struct before *b, const struct small_step *step, uint32
 
 void before_operate(struct before *b, const struct small_step *step) {
   const struct ir_channel *c = step->channel;
-  /* Of a second operation the messages would have to move. */
+  /* A second operation on the same channel would have to shift the messages. */
   if (before_find(b, c->count_slot) != NULL || step->n != c->n_fields) {
     b->fails = true;
     return;

@@ -1,7 +1,8 @@
-/* dispatch.c - the functions of the door that call those of the actions (predecessors.c).
+/* dispatch.c - emits n_compiled() and list_compiled(), the entry points that call the functions
+ * of the actions (predecessors.c).
  *
- * To count, actions are asked by where their first process came to. To list, the caller names
- * one.
+ * Counting selects actions by the target location of their first process. For listing, the
+ * caller names the action.
  */
 #include "native/emit/backward/predecessors.h"
 
@@ -39,7 +40,8 @@ static bool is_committed(const struct ir_process *p, uint32_t location) {
   return p->location[location].flags & IR_COMMITTED;
 }
 
-/* How many processes are at committed locations, if any ever is. */
+/* Emits code that counts the processes at committed locations. False if the model has no such
+ * location. */
 static bool count_committed(struct before *b) {
   const struct ir_model *m = b->u->model;
   bool any = false;
@@ -58,7 +60,8 @@ static bool count_committed(struct before *b) {
   return any;
 }
 
-/* Calls the function of an action, where the others allow that it was the last one. */
+/* Emits a call to the action's function, guarded by tests that the other processes allow it as
+ * the last step. */
 static void call(struct before *b, uint32_t action, bool committed) {
   const struct ir_action *a = &b->u->actions->at[action];
   uint32_t n = 0;

@@ -1,12 +1,12 @@
-/* instances.c - how many states are before one, in models with instances, as C code.
+/* instances.c - emits C code that counts and lists predecessors in models with instances.
  *
- * The model was taken apart (ir/values/flatten.h), and its events are lists of steps
- * (ir/backward/paths.h). So each is printed as an action of DVE is (predecessors.c). Variables
- * are named by where they are in the state, for their owners are places of processes here.
- * Whether somebody lives there, and where he is, is asked before a function is called.
+ * The model is flattened (ir/values/flatten.h) and its events are paths of steps
+ * (ir/backward/paths.h), so each path is emitted like a DVE action (predecessors.c). Variables
+ * are addressed by their offset in the state, because they belong to process slots. The caller
+ * of each function first tests that its processes exist and are at the right locations.
  *
- * Of an action of which not all events are printed ir/backward/predecessors.c counts all; and
- * it counts all events that begin as one of these may.
+ * If some path of an action cannot be compiled, its whole group (undo_group_actions()) is left
+ * to the interpreter, ir/backward/predecessors.c.
  */
 #include "native/emit/backward/predecessors.h"
 
@@ -14,21 +14,21 @@
 
 #include <stdio.h>
 
-/* What all actions take together, at most: bytes of code, and steps. */
+/* Limits for all actions together: bytes of code, and steps. */
 enum { ALL_ROOM = 1 << 20, ALL_STEPS = 1 << 16 };
 
 struct printing {
   struct before *b;
   struct undo *u;
   struct undo_ways *ways;   /* by action */
-  uint32_t *number;         /* by action: of its first function */
-  const uint32_t *together; /* by action */
-  bool *is_out;             /* by action, of one for those together */
+  uint32_t *number;         /* by action: the number of its first function */
+  const uint32_t *together; /* by action: the representative of its group */
+  bool *is_out;             /* by representative: the group is interpreted */
 };
 
-/* ---- which actions ---- */
+/* ---- selecting actions ---- */
 
-/* What is counted together is either compiled or not. */
+/* Leaves a whole group to the interpreter if any of its actions is not compiled. */
 static void settle(struct printing *p) {
   const uint32_t n = p->u->actions->n;
   for (uint32_t i = 0; i < n; i++)
@@ -64,9 +64,9 @@ static void print_ways(struct printing *p) {
   settle(p);
 }
 
-/* ---- calling them ---- */
+/* ---- dispatch ---- */
 
-/* Whether the process is there, as a condition in C; "": always. */
+/* C code that tests whether the process exists, ending in `&& `; empty if it always does. */
 static struct before_text lives(const struct printing *p, uint32_t process) {
   const struct ir_model *m = p->u->model;
   const struct apart_seat *seat = &p->u->seats->apart->seat[process];
@@ -119,7 +119,7 @@ static void print_location(const struct printing *p, const struct ir_process *pr
     emit_line(p->b->e, "  break;");
 }
 
-/* Where the last step was its end. */
+/* Emits the calls for events that end with the termination of the process. */
 static void print_ends(const struct printing *p, const struct ir_process *process) {
   const struct undo *u = p->u;
   const uint32_t *start = &u->start[u->first[process->index] + process->n_locations];

@@ -1,8 +1,8 @@
-/* inverse.c - what was worked out from one hole and nothing else, undone by a table.
+/* inverse.c - inverts an expression of a single unknown with a lookup table.
  *
- * Counters of time are often set by an expression that no addition undoes, as
- * `(t - 1) | ((t == 255) * 255)`. Where the hole has few values, each is tried once, while the
- * code is printed: for each result the table says which values give it.
+ * Timers are often updated by an expression that cannot be solved, such as `(t - 1) | ((t ==
+ * 255) * 255)`. If the unknown has few values, the generator evaluates the expression for each,
+ * and emits a table from each result to the values that give it.
  */
 #include "native/emit/backward/predecessors.h"
 
@@ -12,7 +12,7 @@
 
 enum { RESULTS = 256, MOST = 256 };
 
-/* A hole in an index is not the element that it names. */
+/* True if the reference is certainly the unknown `at`, as opposed to having it in its index. */
 static bool is_hole(const struct before *b, const struct ir_expr *e,
                     const struct before_slot *at) {
   bool certain = false;
@@ -20,7 +20,7 @@ static bool is_hole(const struct before *b, const struct ir_expr *e,
          before_hole_in(b, e, &certain) == at && certain;
 }
 
-/* Whether every variable in it is that hole. */
+/* True if `at` is the only variable that the expression reads. */
 static bool is_of(const struct before *b, const struct ir_expr *e,
                   const struct before_slot *at) {
   if (e == NULL || e->kind == IR_CONST)
@@ -36,7 +36,7 @@ static struct ir_value leaf(const void *context, const struct ir_expr *e) {
   return value_known(*(const int32_t *)context);
 }
 
-/* Result i comes of the values from list[start[i]] to list[start[i + 1] - 1]. */
+/* The values that give result i are list[start[i]] to list[start[i + 1] - 1]. */
 struct inverse {
   uint32_t start[RESULTS + 1];
   int32_t list[MOST];
@@ -55,7 +55,8 @@ static struct inverse invert(const struct values *values, const struct ir_expr *
     found.start[result[n]] += value.known;
     n += value.known;
   }
-  for (uint32_t i = 1; i <= RESULTS; i++) /* where those of each result end */
+  /* start[i] becomes the end of the values of result i */
+  for (uint32_t i = 1; i <= RESULTS; i++)
     found.start[i] += found.start[i - 1];
   while (n-- > 0)
     found.list[--found.start[result[n]]] = from[n];
@@ -80,11 +81,11 @@ bool before_invert(struct before *b, const struct ir_expr *e, const struct ir_ty
   bool certain = false;
   struct before_slot *at = before_hole_in(b, e, &certain);
   if (at == NULL || !certain || t->type == NULL || t->type->bits > 8 || !is_of(b, e, at) ||
-      small_steps_may_fail(e)) /* `(1 / x) && 0` is no value where x is 0 */
+      small_steps_may_fail(e)) /* `(1 / x) && 0` has no value if x is 0 */
     return false;
   const struct values values = before_values(b, at, true);
   if (values_count(&values) > MOST || b->entries > BEFORE_TABLES / 2)
-    return false; /* room for what pairs need */
+    return false; /* leave table space for the pairs */
   const struct inverse inverse = invert(&values, e, first, t->type);
   const uint32_t name = b->names++, table = b->sets++;
   print(b, &inverse, table);

@@ -1,8 +1,10 @@
-/* pairs.c - two values that never come together (ir/values/pairs.h), looked up in C.
+/* pairs.c - emits C code that rejects pairs of values which never occur together
+ * (ir/values/pairs.h).
  *
- * Most pairs of slots say nothing, and most that do say it about a constant: where the process
- * was. Those are a mask of 64 bits in the code. Of the others a table is printed once: by the
- * number of a value of one slot the values that the other one may have.
+ * Most pairs of slots do not constrain each other. In most that do, one value is a constant,
+ * such as the source location, and the constraint becomes a 64-bit mask in the code. Each
+ * remaining pair gets a table, emitted once, that maps the number of a value of one slot to the
+ * values allowed for the other.
  */
 #include "native/emit/backward/predecessors.h"
 
@@ -10,9 +12,10 @@
 
 enum { UNKNOWN, TRIVIAL, PRINTED };
 
-/* ---- what pairs say ---- */
+/* ---- masks and tables ---- */
 
-/* The values of slot number `other` that go with that one, as bits of its space. */
+/* The values of slot number `other` that are compatible with `value` in slot number `number`,
+ * as a mask over the domain of `other`. */
 static uint64_t with(struct before *b, uint32_t number, int32_t value, uint32_t other) {
   const struct pairs *p = b->u->pairs;
   const struct before_space *s = before_space(b, p->slot[other]);
@@ -32,7 +35,7 @@ static uint64_t with(struct before *b, uint32_t number, int32_t value, uint32_t 
   return bits;
 }
 
-/* Those that the slot has at all. */
+/* The mask of all values that the slot can have. */
 static uint64_t possible(struct before *b, uint32_t number) {
   const struct before_space *s = before_space(b, b->u->pairs->slot[number]);
   b->fails |= s->state != BEFORE_NUMBERED;
@@ -54,7 +57,7 @@ static void print_table(struct before *b, uint32_t of, uint32_t by) {
   text_puts(out, "};\n");
 }
 
-/* Whether what slot number `by` has says anything about `of`. */
+/* True if slot number `by` constrains `of`. Emits their table on first use. */
 static bool says(struct before *b, uint32_t of, uint32_t by) {
   uint32_t *known = &b->table[of * b->u->pairs->n + by];
   if (*known != UNKNOWN)
@@ -78,10 +81,10 @@ static struct before_text look_up(struct before *b, uint32_t of, uint32_t by) {
   return text;
 }
 
-/* ---- which slots are known ---- */
+/* ---- known slots ---- */
 
-/* Slot number t is to be looked at when `mine` is: it is not the same, and known. *entry: where
- * it was changed, or NULL. */
+/* True if slot number t is known and is not the slot `mine`. *entry receives its entry if it
+ * was changed, otherwise NULL. */
 static bool is_known(const struct before *b, uint32_t t, uint32_t mine,
                      const struct before_slot **entry) {
   const uint32_t slot = b->u->pairs->slot[t];
@@ -89,9 +92,10 @@ static bool is_known(const struct before *b, uint32_t t, uint32_t mine,
   return slot != mine && (*entry == NULL || (*entry)->checked);
 }
 
-/* ---- a value that is known ---- */
+/* ---- checking a known value ---- */
 
-/* What slot t may have now, as far as the location says to which a process came. */
+/* The values that slot number t may have in the state `s`. If t is unchanged and k is the
+ * location of a moving process, its target location narrows them. */
 static uint64_t now(struct before *b, uint32_t k, uint32_t t, bool is_changed) {
   const uint32_t slot = b->u->pairs->slot[k];
   for (uint32_t i = 0; i < b->action->n_moves && !is_changed; i++) {
@@ -102,7 +106,7 @@ static uint64_t now(struct before *b, uint32_t k, uint32_t t, bool is_changed) {
   return possible(b, t);
 }
 
-/* Also where it is an element that only C knows. */
+/* True if the slot was changed, or may be an element that was changed at a run-time index. */
 static bool may_be_changed(const struct before *b, uint32_t slot) {
   for (uint32_t i = 0; i < b->changed.n; i++) {
     const struct before_slot *c = &b->changed.at[i];
@@ -112,7 +116,7 @@ static bool may_be_changed(const struct before *b, uint32_t slot) {
   return false;
 }
 
-/* Whether the slot is ever known to have that. */
+/* True if the pair analysis allows this value for the slot. */
 static bool is_possible(const struct before *b, uint32_t number, int32_t value) {
   const uint32_t index = pairs_index(b->u->pairs, number, value);
   return index < PAIRS_VALUES &&
@@ -147,7 +151,8 @@ static void check_constant(struct before *b, const struct before_slot *at, uint3
   }
 }
 
-/* Prints the set of those of `left` that go with all that is known, as one expression. */
+/* Emits an expression for the values in the mask `left` that are compatible with all known
+ * slots. */
 static void print_allowed(struct before *b, const struct before_slot *at, uint32_t slot,
                           uint64_t left) {
   const struct pairs *p = b->u->pairs;
@@ -215,7 +220,7 @@ void before_check(struct before *b, struct before_slot *at) {
   at->checked = true;
 }
 
-/* ---- values of a hole ---- */
+/* ---- candidates for an unknown ---- */
 
 static void cut_slot(struct before *b, const struct before_slot *at, uint32_t slot,
                      uint32_t set) {

@@ -1,18 +1,17 @@
-/* predecessors.c - the states that an action may have led from, as C code.
+/* predecessors.c - emits C code that counts or lists the predecessors through one action.
  *
- * What ir/backward/predecessors.c does with each state is done here once, as far as the text of
- * the action says it: which slots an action has overwritten, which of these are solved for, and
- * in which order the rest is tried. One C function for each action is left, with a loop for
- * each hole that something depends on; other holes only multiply. What two slots cannot have
- * together is looked up as a word of 64 bits for all values of a hole at once. Nothing is fired
- * forward: what the code has undone leads there, and where working something out could be a
- * model error, that is tested.
+ * This specialises the interpreter (ir/backward/predecessors.c) for an action. It decides
+ * statically which slots were overwritten, which of them can be solved for, and in which order
+ * the others are enumerated. The result is one C function with a loop for each unknown that
+ * something depends on; the other unknowns only multiply the count. The pair analysis filters
+ * all values of an unknown at once, as a 64-bit mask. No candidate is fired forward: the code
+ * is exact, and tests every evaluation that could be a model error.
  *
- * An action that is not taken here (an index that is an element of its own array, what grows
- * too large) is left to predecessors.c. Counts of both are the same, where both can tell one.
+ * An unsupported action (an index that reads its own array, or code that grows too large) is
+ * left to the interpreter. The two give the same count whenever both have one.
  *
- * Where lists are compiled, each action has a second function. It is printed in the same way,
- * but has a loop for every hole, and hands on each row.
+ * If lists are compiled, each action gets a second function, which loops over every unknown and
+ * reports each row.
  */
 #include "native/emit/backward/predecessors.h"
 
@@ -20,6 +19,8 @@
 
 /* ---- steps ---- */
 
+/* Records that `cell` holds the value that the step stored. With `copy`, saves it in a new C
+ * variable. */
 static void see(struct before *b, const struct small_step *step, const char *cell, bool copy) {
   struct before_temporary *t = &b->temporary[step->temporary];
   t->seen = true;
@@ -33,12 +34,13 @@ static void see(struct before *b, const struct small_step *step, const char *cel
   }
 }
 
-/* What was stored in a changed slot is seen, and it is a hole again. */
+/* Undoes a store to an already changed slot, which reveals the stored value and becomes unknown
+ * again. */
 static void store_again(struct before *b, const struct small_step *step,
                         struct before_slot *at) {
   if (at->is_hole)
     return;
-  b->fails |= at->loops != b->loops; /* the next turn would read what this one writes */
+  b->fails |= at->loops != b->loops; /* the next iteration would read what this one writes */
   see(b, step, before_cell(b, at).at, true);
   at->is_hole = true;
   at->is_constant = at->is_bounded = at->checked = false;
@@ -55,7 +57,8 @@ static void store_slot(struct before *b, const struct small_step *step, uint32_t
     store_again(b, step, at);
     return;
   }
-  /* Its array is in the row: the next turn would read what this one leaves there. */
+  /* If the array is already in the row, the next iteration would read what this one leaves
+   * there. */
   b->fails |= before_is_written(b, slot) && before_was_read(b, v, slot - v->first_slot);
   const struct before from_state = {.e = b->e, .in = {.work = "s"}};
   see(b, step, before_cell_of(&from_state, slot).at, false);
@@ -63,7 +66,7 @@ static void store_slot(struct before *b, const struct small_step *step, uint32_t
   before_change(b, slot);
 }
 
-/* The C variable i%u with the index, of that number. */
+/* Declares a C variable i%u that holds the index, and returns its number. */
 static uint32_t print_index(struct before *b, const struct ir_expr *target) {
   const uint32_t name = b->names++;
   char head[40];
@@ -93,7 +96,8 @@ static void store_element(struct before *b, const struct small_step *step) {
     store_again(b, step, at);
     return;
   }
-  /* It may be another element in the next turn, where the row has what this one leaves. */
+  /* The next iteration may select another element, and find in the row what this one leaves
+   * there. */
   b->fails |= before_is_written(b, v->first_slot) &&
               b->loops > b->brought[b->e->shape->slot[v->first_slot].variable];
   const struct before from_state = {.e = b->e, .in = {.work = "s"}};
@@ -189,7 +193,8 @@ static void undo_step(struct before *b, const struct small_step *step) {
 
 /* ---- one action ---- */
 
-/* Slots that the movers alone write and that this action leaves as they are. */
+/* Checks the unchanged slots that only the moving processes write against their bounds at the
+ * source locations. */
 static void check_own(struct before *b) {
   uint8_t *to = arena_alloc(b->e->arena, ts_stride(b->e->shape));
   for (uint32_t i = 0; i < b->action->n_moves; i++)
@@ -221,13 +226,14 @@ static void begin_action(struct before *b, const struct ir_action *action,
              b->action->move[i].process->location_bytes, b->action->move[i].edge->from);
 }
 
-/* Each message has all of its fields, and the small steps say all of it. */
+/* True if the small steps describe the whole action, and the action and the state are small
+ * enough. */
 static bool is_taken(const struct before *b) {
   return !b->steps->more && b->steps->n_temporaries <= UNDO_MOST_TEMPORARIES &&
          b->e->shape->max_bytes <= 4096;
 }
 
-/* All of the action, as long as two indexes are the same or not as it was decided. */
+/* Emits the whole action for one combination of aliasing decisions. */
 static void print_case(struct before *b) {
   struct emit *e = b->e;
   b->changed.n = b->part.n = b->lost.n = 0;
@@ -254,6 +260,8 @@ static void print_case(struct before *b) {
   emit_line(e, "} while (0);");
 }
 
+/* Emits the counting or listing function. If the action cannot be compiled, removes the
+ * function and returns false. */
 static bool print_function(struct before *b, const struct ir_action *action,
                            const struct small_steps *steps, uint32_t number) {
   struct emit *e = b->e;

@@ -1,4 +1,5 @@
-/* slots.c - slots of the row before an action, and sets of their values, in C. */
+/* slots.c - tracks which slots of the predecessor an action has changed, and emits C code for
+ * slots and for sets of values. */
 #include "native/emit/backward/predecessors.h"
 
 #include "base/bits.h"
@@ -96,9 +97,9 @@ struct before_text before_unless(const struct before *b, uint32_t slot,
 
 /* ---- values ---- */
 
-enum { SPAN = 512 }; /* of values that a table numbers: a power of two, VALUES_BITS at least */
+enum { SPAN = 512 }; /* range of a numbering table: a power of two, at least VALUES_BITS */
 
-/* What slots of channels' messages have is not known here. */
+/* All values that a slot can have. Not valid for the slots of messages. */
 static struct values ever(const struct before *b, uint32_t slot) {
   const struct ir_model *m = b->u->model;
   for (uint32_t p = 0; p < m->n_processes; p++)
@@ -121,7 +122,7 @@ const struct before_space *before_space(struct before *b, uint32_t slot) {
     const struct values one = ever(b, v->first_slot + i);
     values_unite(&all, &one);
   }
-  const struct values zero = values_one(0); /* in the place of a process that does not live */
+  const struct values zero = values_one(0); /* the contents of an empty process slot */
   if (b->u->seats != NULL)
     values_unite(&all, &zero);
   s->state = BEFORE_MANY;
@@ -231,7 +232,7 @@ bool before_is_first(const struct before *b, const struct before_slot *at) {
   return true;
 }
 
-/* The word of bits of up to 64 values from `low` on. */
+/* The set as a 64-bit mask in which bit 0 stands for `low`. */
 static uint64_t window(const struct values *values, int32_t low) {
   uint64_t bits = 0;
   for (int64_t at = INT64_MIN; values_next(values, &at);)

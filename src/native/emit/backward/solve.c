@@ -1,5 +1,5 @@
-/* solve.c - holes of the row before an action: what is solved for, what is tried, and in
- * the end how many ways there are to fill the rest. */
+/* solve.c - emits C code for the unknowns of a predecessor: it solves for them where it can,
+ * loops over those that something depends on, and counts the values of the rest. */
 #include "native/emit/backward/predecessors.h"
 
 #include "base/bits.h"
@@ -9,7 +9,8 @@
 
 /* ---- expressions ---- */
 
-/* A hole that this reference may be: where it is certainly some slot, that one or none. */
+/* An unknown that this reference may denote, or NULL. *certain is set if it definitely denotes
+ * that one. */
 static struct before_slot *hole_at(const struct before *b, const struct ir_expr *e,
                                    bool *certain) {
   const struct ir_variable *v = e->variable;
@@ -50,7 +51,7 @@ static struct before_slot *hole_in(const struct before *b, const struct ir_expr 
   return before_hole_in(b, e, &certain);
 }
 
-/* ---- trying values ---- */
+/* ---- enumeration ---- */
 
 void before_set(struct before *b, struct before_slot *at, const char *value) {
   emit_line(b->e, "%s = %s;", before_cell(b, at).at, value);
@@ -58,7 +59,7 @@ void before_set(struct before *b, struct before_slot *at, const char *value) {
   at->loops = b->loops;
 }
 
-/* Who lists has the patience of the interpreter. */
+/* Listing has the same limit as the interpreter. */
 static uint32_t most_turns(const struct before *b) {
   return b->lists ? UNDO_MOST_TRIED : BEFORE_TURNS;
 }
@@ -70,7 +71,7 @@ void before_open(struct before *b) {
   emit_line(b->e, "if (++turns > %u) return TS_NONE;", most_turns(b));
 }
 
-/* How many bits a set of values of the hole has, in C. */
+/* C code that counts the bits in a mask over the unknown's domain. */
 static struct before_text count_of(struct before *b, const struct before_slot *at,
                                    const char *set) {
   struct before_text text;
@@ -79,7 +80,8 @@ static struct before_text count_of(struct before *b, const struct before_slot *a
   return text;
 }
 
-/* Few values: those of a word of bits, cut to what goes with the rest. */
+/* Loops over the bits of a mask. With `last`, the mask holds only values compatible with the
+ * known slots. */
 static void loop_bits(struct before *b, struct before_slot *at, bool last,
                       const struct values *values) {
   const uint32_t name = b->names++;
@@ -96,7 +98,8 @@ static void loop_bits(struct before *b, struct before_slot *at, bool last,
   at->checked = last;
 }
 
-/* Many values: from the least to the largest, which may be the largest of 32 bits. */
+/* Loops from the smallest value to the largest, with a 64-bit counter because that may be
+ * INT32_MAX. */
 static void loop_values(struct before *b, struct before_slot *at, const struct values *values) {
   const uint32_t name = b->names++;
   char value[24];
@@ -115,14 +118,15 @@ static void loop_values(struct before *b, struct before_slot *at, const struct v
   before_set(b, at, value);
 }
 
-/* What a hole may have where the step in hand is. The caller rejects other values. */
+/* The values that the unknown may have at the current step. The caller must reject all
+ * others. */
 static struct values bound(const struct before *b, struct before_slot *at) {
   const bool is_first = before_is_first(b, at);
   at->is_bounded = is_first && at->array == NULL;
   return before_values(b, at, !is_first);
 }
 
-/* Goes on with each value of the hole. `last`: it is what it was before the first step. */
+/* Opens a loop over the values of the unknown. `last` means that all steps are undone. */
 static void loop(struct before *b, struct before_slot *at, bool last) {
   const struct values values = bound(b, at);
   if (values_is_none(&values)) {
@@ -163,6 +167,8 @@ void before_each(struct before *b, const struct ir_expr *e) {
 
 /* ---- solving ---- */
 
+/* The single unknown of the expression, if only invertible operations are applied to it and it
+ * has at most `bits` bits. Otherwise NULL. */
 static struct before_slot *solvable(const struct before *b, const struct ir_expr *e,
                                     uint32_t bits) {
   bool certain = false;
@@ -183,7 +189,8 @@ static struct before_slot *solvable(const struct before *b, const struct ir_expr
   return solvable(b, left ? e->a : e->b, bits);
 }
 
-/* The value of an expression in C: a constant as it is, else the name of a variable. */
+/* Writes a C operand for the expression: a literal, or the name of a variable that holds its
+ * value. */
 static void operand(struct before *b, const struct ir_expr *e, char text[32]) {
   if (e->kind == IR_CONST && e->value >= 0)
     snprintf(text, 32, "%d", (int)e->value);
@@ -191,7 +198,8 @@ static void operand(struct before *b, const struct ir_expr *e, char text[32]) {
     emit_spill_operand(b->e, &b->in, e, text, 32);
 }
 
-/* The value of the hole, in `want`, as 32 bits. */
+/* Emits the inverse operations. `want` names the expression's value on entry, and the unknown's
+ * 32-bit value on return. */
 static void unwind(struct before *b, const struct ir_expr *e, char want[32]) {
   char other[32];
   const uint32_t name = b->names++;
@@ -310,7 +318,8 @@ void before_ask(struct before *b, const struct ir_expr *e) {
   emit_statement(b->e, "if (!(", from, ")) continue;");
 }
 
-/* All that is known is checked, and what has become known by that. */
+/* Solves and tests the conjuncts of the guards and checks the known slots, until nothing more
+ * becomes known. */
 static void settle(struct before *b) {
   for (bool more = true; more && !b->over;) {
     more = false;
@@ -332,7 +341,7 @@ static void settle(struct before *b) {
   }
 }
 
-/* The hole to try next: one that a guard asks for, of few values; or NULL. */
+/* The next unknown to enumerate: one with few values that a guard depends on, or NULL. */
 static struct before_slot *next_of_guards(const struct before *b) {
   struct before_slot *best = NULL;
   uint64_t least = UINT64_MAX;
@@ -351,7 +360,8 @@ static struct before_slot *next_of_guards(const struct before *b) {
 
 /* ---- counting ---- */
 
-/* A hole that is left, and says something of another one (`apart`: any one); or NULL. */
+/* A remaining unknown that constrains another or, with `any`, any remaining one. NULL if there
+ * is none. */
 static struct before_slot *next_hole(struct before *b, bool apart) {
   for (uint32_t i = 0; i < b->changed.n; i++) {
     bool is_next = apart;
@@ -364,7 +374,8 @@ static struct before_slot *next_hole(struct before *b, bool apart) {
   return NULL;
 }
 
-/* How many values the hole may have, in C; *most is multiplied by how many that are at most. */
+/* Returns C code for the number of values of the unknown, and multiplies *max by an upper bound
+ * on it. */
 static struct before_text factor(struct before *b, struct before_slot *at, uint64_t *most) {
   const uint64_t n = n_values(b, at) > UINT16_MAX ? UINT16_MAX + 1 : n_values(b, at);
   struct before_text text;
@@ -380,7 +391,7 @@ static struct before_text factor(struct before *b, struct before_slot *at, uint6
   return text;
 }
 
-/* Adds the product over the holes that are left. */
+/* Emits code that adds the product of the sizes of the remaining unknowns to the count. */
 static void multiply(struct before *b) {
   struct before_text ways;
   uint64_t most = 1;
@@ -406,7 +417,7 @@ static void multiply(struct before *b) {
   emit_line(b->e, "n += %s;", ways.at);
 }
 
-/* Hands on the row, with each message that may have been lost. */
+/* Emits code that reports the row, once for each value of the lost message fields. */
 static void hand_on(struct before *b) {
   for (uint32_t i = 0; i < b->lost.n && !b->over; i++) {
     struct before_slot field = {.slot = b->lost.at[i]};
