@@ -1,4 +1,4 @@
-/* attempt.c - one search for one task, and what came of it. See attempt.h. */
+/* attempt.c - prepares, runs and judges one search for one task. See attempt.h. */
 #include "driver/attempt.h"
 
 #include "driver/judge.h"
@@ -68,8 +68,8 @@ bool attempt_open(struct attempt *a, const char **refusal) {
 
 /* ---- the search ---- */
 
-/* Of two results the one to report: an error, else the one with more states. Of two errors it
- * is the earlier one. */
+/* True if `a` should be reported instead of the earlier result `b`. The first error wins;
+ * without errors, the result with more states does. */
 static bool tells_more(const struct search_result *a, const struct search_result *b) {
   bool error = a->error.kind != SEARCH_NO_ERROR, other = b->error.kind != SEARCH_NO_ERROR;
   if (error || other)
@@ -77,16 +77,17 @@ static bool tells_more(const struct search_result *a, const struct search_result
   return a->figures.stored > b->figures.stored;
 }
 
-/* Where the user leaves the bits of bitstate hashing open, the first run shows how many states
- * there are about, and so how many bits are best for the runs after it. */
+/* If the user gives no number of hash bits for a bit store, the state count of the first run
+ * determines the best number for the later runs. */
 static void choose_bits(struct search_options *search, const struct search_result *first) {
   const struct store_usage *store = &first->figures.memory.store;
-  bool chosen = first->store == search->store.kind; /* not one that states moved to */
-  chosen &= first->limit != SEARCH_PLACES;          /* nor one that does not count */
+  bool chosen = first->store == search->store.kind; /* the store did not migrate */
+  chosen &= first->limit != SEARCH_PLACES;          /* and the run is valid */
   if (chosen && search->store.parameter == 0 && store->set_bits > 0)
     search->store.parameter = store_best_bits(store->table_bits, first->figures.stored);
 }
 
+/* False if the result is invalid because the model must be recompiled. */
 static bool search_once(struct attempt *a, bool is_tentative, struct search_result *result) {
   struct budget *budget = a->variant->loaded->budget;
   if (!is_tentative)
@@ -95,14 +96,15 @@ static bool search_once(struct attempt *a, bool is_tentative, struct search_resu
   return result->limit != SEARCH_PLACES;
 }
 
-struct runs { /* of --runs, or the only one */
+struct runs { /* those of --runs, or the single default run */
   struct outcome_run *run;
   uint32_t n;
-  uint64_t seed; /* of the first */
+  uint64_t seed; /* of the first run */
   bool has_result, counts, are_over;
 };
 
-/* Notes the next run, and keeps its result if that tells more. */
+/* Records a finished run. Keeps the better of its result and the attempt's, and frees the
+ * other. */
 static void note_run(struct attempt *a, struct runs *runs, struct search_result *result,
                      bool counts) {
   runs->run[runs->n] =
@@ -132,7 +134,7 @@ void attempt_agree(struct attempt *a, const struct search_result *result) {
   cluster_agree(a->search.parallel.ranks, &a->failure);
 }
 
-/* The other ranks have been told to prepare the same attempt. */
+/* The other ranks have already received CLUSTER_PREPARE for this attempt. */
 static bool search_on_ranks(struct attempt *a, bool is_tentative,
                             struct search_result *result) {
   *result = (struct search_result){.budget = a->result.budget};
@@ -168,7 +170,7 @@ static void search_wave(struct attempt *a, struct runs *runs, struct swarm_run *
     }
 }
 
-/* All runs, each with its own hash function, until one finds an error, or misses nothing. */
+/* Each run has its own hash function. The runs stop once one finds an error or is exact. */
 bool attempt_search(struct attempt *a, bool is_tentative) {
   const struct plan_threads *threads = &a->plan->threads;
   const struct loaded *l = a->plan->loaded;
@@ -199,7 +201,7 @@ bool attempt_search(struct attempt *a, bool is_tentative) {
   return runs.counts;
 }
 
-/* ---- after it ---- */
+/* ---- after the search ---- */
 
 void attempt_judge(struct attempt *a) {
   struct outcome *outcome = &a->outcome;
@@ -207,14 +209,14 @@ void attempt_judge(struct attempt *a) {
   const struct loaded *l = a->variant->loaded;
   outcome->result = &a->result;
   outcome->search = &a->search;
-  a->search.fairness = plan->search.fairness; /* what holds on all runs holds on these */
+  a->search.fairness = plan->search.fairness; /* what holds on all runs holds on fair ones */
   if (l->model != NULL) {
     a->n_merged = l->model->n_merged;
     a->n_cleared = l->model->n_cleared;
     outcome->merged = l->reductions & IR_MERGE ? &a->n_merged : NULL;
     outcome->cleared = l->reductions & IR_DEAD ? &a->n_cleared : NULL;
   }
-  if (a->net.model != NULL && !a->result.figures.choice.is_used) { /* all markings were seen */
+  if (a->net.model != NULL && !a->result.figures.choice.is_used) { /* no marking was skipped */
     a->marking = (struct outcome_marking){a->net.most.in_marking, a->net.most.in_place};
     outcome->marking = &a->marking;
   }
@@ -231,7 +233,7 @@ void attempt_judge(struct attempt *a) {
   queries_answer(&plan->queries, l, outcome, !a->flaws.has_found);
   if (plan->queries.n == 0)
     outcome_judge(outcome);
-  else /* once all searches have been made */
+  else /* queries are judged after the last search */
     outcome->verdict = outcome->reason == NULL ? OUTCOME_VERIFIED : OUTCOME_INCONCLUSIVE;
 }
 

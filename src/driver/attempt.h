@@ -1,4 +1,4 @@
-/* attempt.h - one search for one task, and what came of it. */
+/* attempt.h - an attempt: one search for one task, with its options, result and outcome. */
 #ifndef CAIRN_DRIVER_ATTEMPT_H
 #define CAIRN_DRIVER_ATTEMPT_H
 
@@ -15,20 +15,20 @@
 #include "report/plan.h"
 
 struct attempt {
-  /* Filled in by the caller, as are the names in the outcome. */
+  /* Set by the caller, as are the names in the outcome. */
   struct plan *plan;
   const struct plan_task *task;
   enum plan_stage stage;
-  struct variant *variant; /* that is searched */
+  struct variant *variant; /* the compiled model that is searched */
   struct search_options search;
-  bool drops_fairness; /* the search ignores the fairness that was asked for */
-  /* From attempt_open() on. */
+  bool drops_fairness; /* the search ignores --fairness */
+  /* Set by attempt_open() and later calls. */
   struct system system;
   struct search_result result;
   struct outcome outcome;
   bool is_searched;               /* the result has to be freed */
-  struct cluster_failure failure; /* of another rank; the result then says nothing */
-  /* Of a violation. */
+  struct cluster_failure failure; /* of any rank; the result is then invalid */
+  /* Set after a violation. */
   struct variant *unreduced; /* in which the counterexample is shown; NULL: `variant` */
   struct rerun rerun;
   /* What the search and the outcome point to. */
@@ -40,16 +40,17 @@ struct attempt {
   uint32_t n_merged, n_cleared;
 };
 
-/* Opens the system and completes the options of the search. False on failure: *refusal is the
- * reason then, or NULL if memory ran out. */
+/* Opens the transition system and completes the search options. On failure, returns false and
+ * sets *refusal to the reason, or to NULL if memory ran out. */
 bool attempt_open(struct attempt *, const char **refusal);
-/* A search that the caller may abandon makes no estimates if memory runs out. False: the model
- * has to be compiled in another way, and the result says nothing. */
+/* Runs the search, or all those of --runs. A tentative search, which the caller may abandon,
+ * makes no estimates if memory runs out. False if the result is invalid because the model must
+ * be recompiled. */
 bool attempt_search(struct attempt *, bool is_tentative);
 /* Collective, after a search on ranks: sets `failure` if a rank could not read its checkpoint.
  */
 void attempt_agree(struct attempt *, const struct search_result *);
-/* Makes the outcome from the result. */
+/* Derives the outcome from the result. */
 void attempt_judge(struct attempt *);
 /* The model in which the counterexample is shown. */
 struct loaded *attempt_shown(const struct attempt *);

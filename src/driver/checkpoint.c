@@ -1,6 +1,6 @@
 /* checkpoint.c - the options --checkpoint FILE[,SECONDS] and --resume FILE. See checkpoint.h.
  *
- * The options on which a search depends are kept as a text: see settings.h.
+ * The options that affect a search are stored as text; see settings.h.
  */
 #include "driver/checkpoint.h"
 
@@ -27,9 +27,9 @@
 enum format {
   OLDEST = 14,
   SEQUENTIAL = 15,  /* the last without partitions */
-  UNNAMED_SET = 17, /* the last with raw structs; 16 is the same in one file */
+  UNNAMED_SET = 17, /* the last with raw structs; 16 is its single-file form */
   FORMAT = 18,
-  SET_FORMAT = 19 /* the same, written by ranks */
+  SET_FORMAT = 19 /* FORMAT, written by several ranks */
 };
 
 enum { EVERY = 600 /* seconds */, MOST_TEXT = 1 << 24 };
@@ -41,7 +41,7 @@ static const struct record_field stage_fields[] = {
 };
 #undef FIELD
 
-/* Of the whole text: a file may hold only its beginning. */
+/* Hashes all of the options' text, since a file stores at most MAX_TEXT bytes of it. */
 static uint64_t text_hash(const char *text) {
   uint64_t hash = strlen(text);
   for (; *text != '\0'; text++) {
@@ -78,7 +78,7 @@ const char *checkpoint_mismatch(const struct checkpoint *c, struct arena *arena,
                       strlen(c->options) > 200 ? "..." : "", detail);
 }
 
-/* The part that can be read before the model. */
+/* Reads the part of the header that is needed before the model is loaded. */
 static const char *take_head(struct checkpoint *c, struct loaded *l) {
   struct sink *sink = c->sink;
   sink_section(sink, "checkpoint");
@@ -112,7 +112,7 @@ static const char *take_head(struct checkpoint *c, struct loaded *l) {
   return NULL;
 }
 
-/* A failure is reported when it begins, changes or ends. */
+/* Reports a write failure only when it begins, changes or ends (`why` is ""). */
 static void report_failure(struct checkpoint *c, const char *why) {
   FILE *out = c->typed->messages;
   if (strcmp(c->failure, why) == 0)
@@ -138,7 +138,7 @@ static bool write_whole(struct checkpoint *c, struct search *search) {
   return fine;
 }
 
-/* Returns the bytes of all parts. */
+/* Writes this rank's part. Returns the total size of all parts. */
 static uint64_t write_parts(struct checkpoint *c, const struct checkpoint_set *set,
                             struct search *search, struct cluster_failure *failure) {
   struct ranks *ranks = c->ranks;
@@ -160,7 +160,8 @@ static uint64_t write_parts(struct checkpoint *c, const struct checkpoint_set *s
   return all;
 }
 
-/* No other rank gets past the next broadcast before rank 0 has removed the unused slot. */
+/* Writes the parts, then the manifest. No other rank gets past the next broadcast before rank 0
+ * has removed the files of the unused slot. */
 static bool write_set(struct checkpoint *c, struct search *search) {
   struct cluster_failure failure = {0};
   struct checkpoint_set set = checkpoint_set_next(&c->own, c->write);
@@ -185,8 +186,8 @@ static bool write_set(struct checkpoint *c, struct search *search) {
   return fine;
 }
 
-/* Called between two expansions, when it is time. That a file cannot be written is no reason to
- * end the search. */
+/* Called between two expansions when a checkpoint is due. A failed write does not end the
+ * search. */
 static bool write_file(void *context, struct search *search) {
   struct checkpoint *c = context;
   double began = clock_now();
@@ -231,12 +232,12 @@ const char *checkpoint_keep_old(const struct checkpoint *c, struct arena *arena)
 
 /* ---- the options ---- */
 
-/* Cuts ",SECONDS" off the name of the file. */
+/* Splits ",SECONDS" off the file name. Returns an error message, or NULL. */
 static const char *cut_seconds(char *text, double *seconds) {
   char *comma = strrchr(text, ','), *end = NULL;
   double found = comma == NULL ? 0 : strtod(comma + 1, &end);
   if (comma == NULL || end == comma + 1 || *end != '\0')
-    return NULL; /* a name with a comma */
+    return NULL; /* any comma is part of the name */
   *comma = '\0';
   *seconds = found;
   return found > 0 && found <= 1e9 ? NULL
@@ -256,7 +257,7 @@ static const char *open_write(struct checkpoint *c, const char *given, struct ar
   c->write = text;
   options->write = write_file;
   options->context = c;
-  /* A file that cannot be written should not be found out after hours. */
+  /* Detect an unwritable file now, not after hours of searching. */
   bool fine = sink_create(c->sink, c->write, FORMAT);
   sink_drop(c->sink);
   return fine ? NULL : sink_why(c->sink);
@@ -272,7 +273,8 @@ static uint32_t read_file(struct sink *sink, const char *path) {
   return format;
 }
 
-/* The parts of a manifest that has a second name, from checkpoint_keep_old(), must stay. */
+/* The resumed set is deleted after the next checkpoint, unless checkpoint_keep_old() has given
+ * its manifest a second name. */
 static void take_manifest(struct checkpoint *c) {
   struct stat info;
   checkpoint_set_pass_manifest(&c->resumed, c->ranks, c->sink);
@@ -338,7 +340,7 @@ static bool has_provided(const struct ir_model *model) {
   return false;
 }
 
-/* Prints include `_ = e`. */
+/* `_ = e` is also represented as a print. */
 static bool has_failing_print(const struct ir_edge *edge) {
   for (const struct ir_effect *e = edge->effect; e < edge->effect + edge->n_effects; e++)
     for (uint32_t i = 0; e->kind == IR_PRINT && i < e->n_arguments; i++)

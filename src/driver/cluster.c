@@ -1,4 +1,5 @@
-/* cluster.c - commands and agreements between ranks, all made of merges. See cluster.h. */
+/* cluster.c - commands and agreement between ranks, built on their merge operation. See
+ * cluster.h. */
 #include "driver/cluster.h"
 
 #include "options/settings.h"
@@ -21,7 +22,8 @@ void cluster_fail(struct cluster_failure *failure, uint32_t status, const char *
   snprintf(failure->why, sizeof failure->why, "%s", why);
 }
 
-/* The lowest rank for which `holds` is true, or UINT32_MAX: found bit by bit, from the top. */
+/* Collective: the lowest rank in which `holds` is true, or UINT32_MAX. It is determined bit by
+ * bit, from the most significant. */
 static uint32_t lowest(struct ranks *ranks, bool holds) {
   uint8_t any = holds;
   uint32_t found = 0;
@@ -63,7 +65,7 @@ static uint64_t hash_program(void) {
   return hash;
 }
 
-/* Time, memory, the compiler and output may differ. */
+/* The options for time, memory, the compiler and output may differ between ranks. */
 static uint64_t hash_options(const struct loaded *l) {
   const struct option_value *v = l->o->value;
   const char *file = v[OPTION_CHECKPOINT].text;
@@ -74,7 +76,7 @@ static uint64_t hash_options(const struct loaded *l) {
   return XXH3_64bits_withSeed(text, strlen(text), XXH3_64bits(more, sizeof more));
 }
 
-/* The sources include files of claims and queries. */
+/* The arena's sources include the files of claims and queries. */
 static uint64_t hash_model(const struct loaded *l, uint64_t headers) {
   const struct ts_shape *shape = l->ts->shape;
   const uint64_t facts[] = {shape->model_hash, ts_stride(shape), shape->n_actions, headers};

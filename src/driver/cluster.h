@@ -1,7 +1,7 @@
 /* cluster.h - how rank 0, which runs the job, directs the other ranks (follow.h).
  *
- * Outside a search the others only wait for the next command. So rank 0 may give up anywhere,
- * and dismiss them. A failure of another rank is kept until rank 0 asks for it.
+ * Outside a search, the other ranks only wait for the next command, so rank 0 may give up at
+ * any point and dismiss them. Another rank holds back a failure until the next cluster_agree().
  */
 #ifndef CAIRN_DRIVER_CLUSTER_H
 #define CAIRN_DRIVER_CLUSTER_H
@@ -14,7 +14,7 @@ enum cluster_verb {
   CLUSTER_DISMISS,
   CLUSTER_COMPARE, /* all call cluster_agree() */
   CLUSTER_PREPARE, /* open an attempt; there is no reply */
-  CLUSTER_SEARCH   /* all call cluster_agree(), and if that holds, search and call it again */
+  CLUSTER_SEARCH   /* all call cluster_agree(); on success they search and call it again */
 };
 
 struct cluster_identity { /* hashes of what all ranks must have in common */
@@ -23,13 +23,13 @@ struct cluster_identity { /* hashes of what all ranks must have in common */
 
 struct cluster_command {
   uint32_t verb;
-  struct cluster_identity identity; /* of CLUSTER_COMPARE; the rest is of CLUSTER_PREPARE */
+  struct cluster_identity identity; /* for CLUSTER_COMPARE; the rest is for CLUSTER_PREPARE */
   uint32_t task, stage;
   struct variant_key key;
-  double seconds;               /* that are left of the time limit; 0: there is none */
+  double seconds;               /* time left; 0: there is no limit */
   bool is_unreduced, has_cycle; /* as in job.h */
-  bool resumes;                 /* the search in the checkpoint */
-  bool retires_first;           /* the model as it was loaded has no main search left */
+  bool resumes;                 /* the search is the one in the checkpoint */
+  bool retires_first;           /* no main search needs the first variant any more */
 };
 
 struct cluster_failure {
@@ -37,20 +37,20 @@ struct cluster_failure {
   char why[600];
 };
 
-/* Collective: the other ranks get the command of rank 0. */
+/* Collective: broadcasts the command of rank 0. */
 void cluster_share(struct ranks *, struct cluster_command *);
 /* In rank 0: sends a command that has only a verb. */
 void cluster_tell(struct ranks *, enum cluster_verb);
 
 void cluster_fail(struct cluster_failure *, uint32_t status, const char *why);
-/* Collective: true if no rank has a failure. Otherwise all get that of the lowest such rank,
- * which is named unless it is rank 0. */
+/* Collective: true if no rank has failed. Otherwise all ranks get the failure of the lowest
+ * failed rank, prefixed with its number unless that is 0. */
 bool cluster_agree(struct ranks *, struct cluster_failure *);
 
-/* Of the compiled model, with its headers_hash(). `set` identifies the checkpoint that is
- * resumed. */
+/* The identity of this rank. The model must be compiled; `headers` is its headers_hash(), and
+ * `set` the id of the resumed checkpoint. */
 struct cluster_identity cluster_identify(const struct loaded *, uint64_t headers, uint64_t set);
-/* What differs from rank 0, as a sentence, or NULL. */
+/* A message that says how this rank differs from rank 0, or NULL. */
 const char *cluster_difference(const struct cluster_identity *,
                                const struct cluster_identity *);
 

@@ -23,17 +23,18 @@ struct driver {
   struct plan plan;
   struct job job;
   struct summary summary;
-  struct outcome *outcome; /* the job's blank one, or that of the search that is shown */
+  struct outcome *outcome; /* the job's blank outcome, or that of the reported search */
   struct rerun rerun;
   struct why why;
   struct driver_result result;
-  jmp_buf spent; /* the last resort where an arena has no memory */
+  jmp_buf spent; /* the outermost handler for an arena that runs out of memory */
   bool has_run;
   const char *no_ranks;
   struct cluster_identity identity;
 };
 
-/* For the buffers that MPI allocates after it has started: in all, and for each rank. */
+/* Reserved for the buffers that MPI allocates after it has started: a fixed amount, and an
+ * amount per rank. */
 enum { MPI_BYTES = 1 << 20, MPI_RANK_BYTES = 64 << 10 };
 
 static bool follows(const struct driver *d) {
@@ -55,7 +56,8 @@ static bool reserve_for_ranks(struct driver *d) {
          loaded_spent(&d->loaded);
 }
 
-/* What a model says of its runs and nobody can check does not matter then. */
+/* True if --property excludes acceptance. Claims that Cairn cannot check then do not affect the
+ * verdict. */
 static bool asks_of_states_only(const struct options *o) {
   const struct option_value *property = &o->value[OPTION_PROPERTY];
   return property->given && (property->number & OPTIONS_ACCEPTANCE) == 0;
@@ -64,7 +66,7 @@ static bool asks_of_states_only(const struct options *o) {
 static void set_options(struct driver *d, const struct options *o) {
   d->plan.o = d->loaded.o = o;
   d->plan.order = o->value[OPTION_ORDER].text;
-  /* Rejected, until there is something better to say. */
+  /* The verdict stays "rejected" until a later step replaces it. */
   *d->outcome = (struct outcome){.version = CAIRN_VERSION,
                                  .model = o->operand[0],
                                  .verdict = OUTCOME_REJECTED,
@@ -83,6 +85,7 @@ static bool load_failed(struct driver *d) {
   return false;
 }
 
+/* Loads the model and makes the plan. On failure, the outcome holds the reason. */
 static bool load(struct driver *d) {
   struct loaded *l = &d->loaded;
   bool fine = loaded_start(l, d->plan.o) && reserve_for_ranks(d);
@@ -137,7 +140,7 @@ static bool load(struct driver *d) {
   return why == NULL || job_refuse(&d->job, why);
 }
 
-/* True if all other ranks have loaded the same. */
+/* True if all ranks have the same build, options, model and checkpoint. */
 static bool compare_ranks(struct driver *d) {
   struct cluster_failure failure = {0};
   if (d->plan.ranks == NULL)
@@ -150,7 +153,7 @@ static bool compare_ranks(struct driver *d) {
   return load_failed(d);
 }
 
-/* Without memory for it the counterexample is shown without its reasons. */
+/* Computes the explanation of the counterexample, which is omitted if memory runs out. */
 static void find_why(struct driver *d, const struct attempt *shown) {
   jmp_buf spent;
   if (setjmp(spent) == 0) {
@@ -203,7 +206,8 @@ static void finish(struct driver *d) {
   note_costs(d);
 }
 
-/* Before and after searches, too, a call of the model's own code that lasts has its limit. */
+/* Lets the time limit or an interrupt stop a long call of the model's own code, even outside a
+ * search. */
 static bool is_time_up(void *driver) {
   const struct driver *d = driver;
   return job_stop(&d->job) != SEARCH_NO_LIMIT;
@@ -244,6 +248,7 @@ static bool open_to_follow(struct driver *d) {
   return true;
 }
 
+/* The counterpart of run() in ranks other than 0. */
 static void follow(struct driver *d) {
   const bool is_open = open_to_follow(d);
   if (d->loaded.arena != NULL)

@@ -15,20 +15,18 @@
 struct ranks;
 
 struct driver_request {
-  const struct options
-      *options; /* outlive the driver; with a problem, the request is rejected */
+  const struct options *options; /* must outlive the driver; a `problem` rejects the request */
   struct progress_host host;
-  bool writes_trail; /* also if the options name no file for it */
+  bool writes_trail; /* even without --trail */
   struct driver_manner manner;
   /* For --mpi. In ranks other than 0, driver_run() serves until rank 0 sends CLUSTER_DISMISS
    * (cluster.h), and has no result. */
   struct ranks *ranks;
-  const char *no_ranks; /* why there are none, if the options have --mpi */
+  const char *no_ranks; /* why `ranks` is NULL despite --mpi */
 };
 
 struct driver_result {
-  const struct outcome_claim
-      *property; /* safety first, then the claims; none if one could not run */
+  const struct outcome_claim *property; /* safety, then the claims; none if no search ran */
   uint32_t n_properties;
   const struct outcome *outcome; /* the overall verdict, and the search that decides it */
   const char *trail_command;     /* replays outcome->trail_file */
@@ -41,14 +39,15 @@ struct driver;
 struct driver *driver_run(const struct driver_request *);
 /* Valid until driver_close(). */
 const struct driver_result *driver_result(const struct driver *);
-/* The verdict, the counterexample and the statistics; nothing if the request was rejected. */
+/* Prints the verdict, the counterexample and the statistics, unless the request was
+ * rejected. */
 void driver_print(struct driver *, FILE *);
 void driver_print_json(struct driver *, FILE *);
 /* Writes the counterexample, if there is one, as the next numbered trail. */
 void driver_write_trail(struct driver *);
 /* Writes the JSON and JUnit files that the options ask for. False after a message. */
 bool driver_write_reports(struct driver *);
-/* After an interrupt or the time limit: says which command resumes from the checkpoint. */
+/* After an interrupt or the time limit, prints the command that resumes from the checkpoint. */
 void driver_print_resume(const struct driver *);
 /* NULL is allowed. */
 void driver_close(struct driver *);

@@ -1,4 +1,4 @@
-/* flaws.c - what is wrong with a net as a whole. See flaws.h. */
+/* flaws.c - detects and confirms global defects of a Petri net. See flaws.h. */
 #include "driver/flaws.h"
 
 #include "net/final.h"
@@ -65,7 +65,7 @@ const char *flaws_attach(struct flaws *f, const struct loaded *l,
 
 struct replay {
   const struct net_model *net;
-  uint32_t begins; /* events before those that repeat */
+  uint32_t begins; /* number of events before the repeated part */
   uint8_t *low, *before;
   const uint8_t *high;
   bool repeats;
@@ -84,6 +84,8 @@ static bool step(void *context, uint32_t n, const struct ts_edge *edge, const ui
   return r->repeats;
 }
 
+/* True if the last part of the trail can repeat forever, adding tokens to the reported
+ * place. */
 static bool is_pump(const struct loaded *l, const struct search_error *error,
                     const uint8_t *last) {
   const size_t bytes = ts_stride(l->ts->shape) + 8u;
@@ -97,9 +99,9 @@ static bool is_pump(const struct loaded *l, const struct search_error *error,
          pump_growth(r.net, r.low, last) == error->index / TS_FLAWS;
 }
 
-/* The net, started in the last marking of a trail. */
+/* The net with the last marking of a trail as its initial marking. */
 struct future {
-  struct net_model model; /* first: its functions find this struct */
+  struct net_model model; /* must be first: its functions share `self` with start_later() */
   const uint8_t *start, *initial;
   uint32_t index;
 };
@@ -121,6 +123,7 @@ static bool agrees(void *future, const struct search_visited *visited) {
   return !net_group_enabled(&f->model, f->index / TS_FLAWS, visited->state);
 }
 
+/* Searches all markings reachable from `last`. True if none refutes the flaw. */
 static bool lasts(const struct loaded *l, uint32_t index, const uint8_t *last) {
   uint8_t *initial = arena_alloc(l->arena, ts_stride(l->ts->shape) + 8u);
   struct future f = {*loaded_net(l), last, initial, index};

@@ -1,5 +1,5 @@
-/* flaws.h - what is wrong with a net as a whole (enum ts_flaw): asking a search for it, and
- * confirming it for a trail. */
+/* flaws.h - global defects of a Petri net (enum ts_flaw), such as a transition that is not
+ * live. Makes a search look for them, and confirms them when a trail is replayed. */
 #ifndef CAIRN_DRIVER_FLAWS_H
 #define CAIRN_DRIVER_FLAWS_H
 
@@ -12,17 +12,19 @@ struct flaws {
   struct terminal terminal;
   struct search_terminal asked;
   bool is_query;  /* a flaw answers --queries Liveness, and is no error */
-  bool has_found; /* a component had one */
+  bool has_found; /* some terminal component has a flaw */
 };
 
-/* False, after a failure with status 3, if the file means more than the net that was read from
- * it, and the user has not asked for the underlying net. */
+/* Fails with status 3 if the net's file uses features that Cairn does not model, unless
+ * --underlying-net is given. */
 bool flaws_accept_net(struct loaded *);
 
-/* Makes a search of the net judge what the options ask for. Returns that in words. */
+/* Makes the search check the net's terminal components for the requested properties. Returns
+ * the names of these properties. */
 const char *flaws_attach(struct flaws *, const struct loaded *, struct search_options *);
 
-/* True if the model has the error, whose trail replays and ends in the state `last`. */
+/* True if the model really has this error. Its trail must replay and end in the state
+ * `last`. */
 bool flaws_confirm(const struct loaded *, const struct search_error *, const uint8_t *last);
 
 #endif

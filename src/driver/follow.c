@@ -1,7 +1,8 @@
-/* follow.c - obeys the commands of cluster.h. See follow.h.
+/* follow.c - executes the commands of cluster.h. See follow.h.
  *
- * The attempt is the job's inner one, so that it shows no progress. Rank 0 watches the time.
- * The others have a slightly later deadline, which ends the work that they do on their own.
+ * The attempt runs as the job's inner one, so that it prints no progress. Rank 0 enforces the
+ * time limit. The other ranks have a slightly later deadline, which bounds the work that they
+ * do on their own.
  */
 #include "driver/follow.h"
 

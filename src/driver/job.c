@@ -1,9 +1,8 @@
-/* job.c - makes one search for a task, and keeps what it found. See job.h.
+/* job.c - runs one search for a task and keeps its result. See job.h.
  *
- * A search starts again if its model has to be compiled in another way: with more process
- * slots or wider counters, with a pilot's observations, or without statement merging. So does
- * one that has found a cycle while it ignored fairness, and an automatically parallel one that
- * ran out of memory.
+ * A search restarts if its model must be recompiled: with more process slots or wider counters,
+ * with a pilot's observations, or without statement merging. It also restarts if it finds a
+ * cycle while ignoring fairness, or runs out of memory with automatic threads.
  */
 #include "driver/job.h"
 
@@ -60,7 +59,7 @@ bool job_refuse(struct job *job, const char *why) {
   return false;
 }
 
-/* ---- what is left to do ---- */
+/* ---- open tasks ---- */
 
 enum search_limit job_stop(const struct job *job) {
   if (job->host_stops || clock_stop_requested())
@@ -68,8 +67,9 @@ enum search_limit job_stop(const struct job *job) {
   return job->deadline > 0 && clock_now() >= job->deadline ? SEARCH_TIME : SEARCH_NO_LIMIT;
 }
 
-/* The implied safety search cannot change a violation or a doubt, and adds nothing to a search
- * that meets every safety error. It runs in spite of these if the user asked for more. */
+/* True if the implied safety search is unnecessary. It cannot change a violation or an
+ * inconclusive result, and adds nothing to a search that finds every safety error. It always
+ * runs if there are invariants, or facts to test with --check. */
 static bool is_spared(const struct job *job, uint32_t implied) {
   const struct plan *plan = job->plan;
   if (plan->n_invariants > 0 || plan->loaded->checked != 0)
@@ -121,8 +121,8 @@ static struct variant_key key_of(const struct job *job, uint32_t task, enum plan
   return key;
 }
 
-/* The automatic plan keeps its first searches, probes and turns sequential. During a pause, the
- * other ranks are in the middle of a search. */
+/* The automatic plan keeps first searches, probes and turns sequential. So is any search in a
+ * pause under --mpi, because the other ranks are inside the outer search. */
 static uint32_t partitions_of(const struct job *job, const struct job_request *request) {
   if (job->outer == NULL && checkpoint_is_pending(job->checkpoint))
     return job->checkpoint->partitions;
@@ -132,7 +132,7 @@ static uint32_t partitions_of(const struct job *job, const struct job_request *r
   return is_main || !job->plan->is_automatic ? job->task[request->task].partitions : 0;
 }
 
-/* Only the outer search is shown. */
+/* Only the outer search reports its progress. */
 static bool show_progress(void *context, const struct search_figures *figures) {
   struct job *job = context;
   if (job->inner == NULL) {
@@ -163,7 +163,7 @@ static void choose_methods(struct job *job, const struct job_request *request,
   search->stop_compiler = stop_compiler;
   search->context = job;
   search->pause = request->pause;
-  /* One thread may still stay exact, so it is left to that search to give up states. */
+  /* One thread may still fit an exact store, so only the sequential retry may become lossy. */
   if (request->partitions > 0 && plan->threads.is_automatic &&
       !checkpoint_is_pending(job->checkpoint))
     search->store.allow_lossy = false;
@@ -183,7 +183,8 @@ static void choose_methods(struct job *job, const struct job_request *request,
     stages_make_probe(search, task->effort.probes, task->partitions > 0);
 }
 
-/* A failure during a pause is of no consequence: the task has its main search to come. */
+/* Records that a search could not begin, and returns NULL. A failure during a pause is ignored,
+ * because the task's main search is still to come. */
 static struct attempt *fail(struct job *job, uint32_t task, int status, const char *why) {
   if (job->outer != NULL)
     return NULL;
@@ -221,7 +222,7 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
   return NULL;
 }
 
-/* They compile their variant while this rank does. */
+/* Lets the other ranks compile their variant while this rank compiles its own. */
 static void prepare_ranks(struct job *job, const struct job_request *request,
                           const struct variant_key *key) {
   struct cluster_command command = {.verb = CLUSTER_PREPARE,
@@ -237,8 +238,7 @@ static void prepare_ranks(struct job *job, const struct job_request *request,
     cluster_share(job->plan->ranks, &command);
 }
 
-/* The system's compiler need not work on the model as it was loaded if no main search is left
- * for it. */
+/* Stops the system's C compiler on the first variant if no remaining main search uses it. */
 static void retire_first(struct job *job) {
   const struct variant_key first = job->variants.first.key;
   for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
@@ -273,9 +273,9 @@ static bool set_limits(struct job *job, const struct job_request *request, struc
   return why == NULL || job_refuse(job, why);
 }
 
-/* ---- after it ---- */
+/* ---- after a search ---- */
 
-/* An earlier violation with the same error of the system, or NULL. */
+/* A completed attempt that found the same error in the system (not in a claim), or NULL. */
 static const struct attempt *same_violation(const struct job *job, const struct attempt *a) {
   const struct search_error *error = &a->result.error;
   for (uint32_t i = 0; i < job->plan->n_tasks && judge_is_of_system(a->outcome.system, error);
@@ -289,7 +289,7 @@ static const struct attempt *same_violation(const struct job *job, const struct 
   return NULL;
 }
 
-/* Replays the counterexample and writes its trail. False if there was no memory for that. */
+/* Replays the counterexample and writes its trail. False if memory ran out. */
 static bool publish(struct job *job, struct attempt *a) {
   const struct plan *plan = job->plan;
   const bool writes = job->writes_trail || plan->o->value[OPTION_TRAIL].given;
@@ -370,7 +370,7 @@ static void add_totals(struct outcome_totals *totals, const struct search_result
   totals->search_seconds += result->figures.seconds;
 }
 
-/* True if the search has to start again in another way, which is then chosen. */
+/* True if the search must restart; the job's settings are then changed for the next attempt. */
 static bool starts_again(struct job *job, struct attempt *a, bool counts) {
   const struct loaded *l = a->variant->loaded;
   const enum search_error_kind error = a->result.error.kind;
@@ -389,7 +389,8 @@ static bool starts_again(struct job *job, struct attempt *a, bool counts) {
   return true;
 }
 
-/* A search that was stopped leaves its task open, so that the furthest one is reported. */
+/* True if the attempt completes its task. A search that was stopped leaves the task open, so
+ * that the one that got furthest is reported. */
 static bool is_decisive(const struct job_request *request, const struct attempt *a) {
   const struct search_result *r = &a->result;
   if (r->limit == SEARCH_NO_LIMIT || r->limit == SEARCH_ANSWERED ||
@@ -407,8 +408,9 @@ static bool is_decisive(const struct job_request *request, const struct attempt 
          r->limit != SEARCH_INTERRUPTED;
 }
 
-/* Partitions need more memory than one store, so one worker may get further. A resumed search
- * is not repeated: that would replace its checkpoint. */
+/* True if the task, which is then made sequential, should be searched again. Partitions need
+ * more memory than one store, so one thread may get further. A resumed search is not repeated,
+ * because that would overwrite its checkpoint. */
 static bool goes_on_alone(struct job *job, const struct job_request *request,
                           const struct attempt *a) {
   const struct plan *plan = job->plan;
@@ -424,8 +426,8 @@ static bool goes_on_alone(struct job *job, const struct job_request *request,
   return true;
 }
 
-/* If the search on one thread has run out of memory even sooner, the parallel one is reported.
- */
+/* Returns the attempt to report: the parallel one, if the sequential retry ran out of memory
+ * even sooner. */
 static struct attempt *furthest(struct job *job, struct attempt *a) {
   struct job_task *task = &job->task[a->task - job->plan->task];
   struct attempt *before = task->attempt;
@@ -440,7 +442,8 @@ static struct attempt *furthest(struct job *job, struct attempt *a) {
   return before;
 }
 
-/* A depth limit hides the limit that ended the search, so the clock is asked as well. */
+/* Records a limit that ends the whole job. The depth limit masks the limit that ended the
+ * search, so the clock is polled too. */
 static void note_ending(struct job *job, const struct job_request *request,
                         enum search_limit limit) {
   if (limit == SEARCH_INTERRUPTED || (limit == SEARCH_TIME && request->seconds == 0))

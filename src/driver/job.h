@@ -1,7 +1,8 @@
-/* job.h - the tasks of one command, and the searches that have been made for each.
+/* job.h - a job: the tasks of one command, and the searches made for each.
  *
- * A task may take several searches: a short first one, turns and probes during the pauses of
- * another search, and its main search. The first that is decisive completes the task.
+ * A task checks one property and may take several searches: a short first search, bounded
+ * searches during the pauses of another (turns and probes, see pauses.c), and its main search.
+ * The first decisive search completes the task. Work is counted in events and expansions.
  */
 #ifndef CAIRN_DRIVER_JOB_H
 #define CAIRN_DRIVER_JOB_H
@@ -12,47 +13,47 @@
 
 #include "report/progress.h"
 
-/* What a task has been given so far, in units of work. Checkpoints hold it (job_file.c). */
+/* The work spent on a task so far. Saved in checkpoints (job_file.c). */
 struct job_effort {
-  uint64_t first;          /* of its first search, if that was cut short; else 0 */
+  uint64_t first;          /* work of its first search, if that was cut short; else 0 */
   uint64_t turn;           /* the allowance of its last turn */
-  uint64_t probes, probed; /* their number, and their work */
+  uint64_t probes, probed; /* number of probes, and their total work */
   uint64_t has_cycle;      /* 1: a search that ignored fairness has found a cycle */
-  uint64_t pause;          /* when its main search pauses next */
+  uint64_t pause;          /* the work at which its main search pauses next */
 };
 
 struct job_task {
   struct attempt *attempt; /* the decisive one, else the one that got furthest, or NULL */
   bool is_done, is_announced;
-  uint32_t rank; /* of a task that is done: how many were done before it */
+  uint32_t rank; /* position in the order of completion, once it is done */
   struct job_effort effort;
   struct stages_reductions reductions; /* of its later stages */
-  bool will_cover;                     /* its main search meets every safety error */
-  uint32_t partitions;                 /* of its main search; 0: that is sequential */
+  bool will_cover;                     /* its main search finds every safety error */
+  uint32_t partitions;                 /* of its main search; 0: sequential */
   const char *failure;                 /* why a search could not begin, or NULL */
 };
 
 struct job {
-  /* Filled in by the caller. */
+  /* Set by the caller. */
   struct plan *plan;
   struct checkpoint *checkpoint;
   const struct rerun *rerun;
   struct progress_host host;
   bool writes_trail;
   double began, deadline; /* deadline 0: there is none */
-  struct outcome blank; /* that of the job until there is a search, and the model for theirs */
-  /* From job_open() on. */
+  struct outcome blank;   /* the outcome without a search, and the template for all others */
+  /* Set by job_open() and later calls. */
   struct variants variants;
   struct job_task *task;
   uint32_t n_done;
-  uint32_t places;                /* process slots of searches from now on */
+  uint32_t places;                /* for later searches; for a net, bits per counter */
   bool is_unmerged, is_unreduced; /* merging is ruled out; the reduced model did not compile */
   struct outcome_totals totals;   /* of the searches that have ended */
-  struct attempt *outer, *inner;  /* running, and running in a pause of that one; or NULL */
+  struct attempt *outer, *inner;  /* the running search, and one in its pause; or NULL */
   struct attempt *violation;      /* the first that was found, or NULL */
-  enum search_limit ending;       /* the time limit or an interrupt has ended the job */
+  enum search_limit ending;       /* set if the time limit or an interrupt has ended the job */
   struct progress progress;
-  struct search_figures shown; /* the last figures of the outer search that the host got */
+  struct search_figures shown; /* the outer search's latest statistics, for the host */
   bool host_stops;
 };
 
@@ -68,8 +69,8 @@ struct job_request {
 void job_open(struct job *);
 void job_close(struct job *);
 
-/* SEARCH_INTERRUPTED, SEARCH_TIME past the deadline, or SEARCH_NO_LIMIT. A signal handler may
- * call it. */
+/* Why the job must stop: SEARCH_INTERRUPTED, SEARCH_TIME, or else SEARCH_NO_LIMIT. Safe in a
+ * signal handler. */
 enum search_limit job_stop(const struct job *);
 
 /* True if a search for the task is still needed. */
@@ -78,8 +79,8 @@ uint32_t job_count_open(const struct job *);
 /* True if the task's later stages have reductions that its first one lacks. */
 bool job_reduces(const struct job *, uint32_t task);
 
-/* Makes one search. Returns its work. If the request has to be refused, job_is_refused() is
- * true afterwards. */
+/* Runs one search, restarting it as needed, and returns its work. job_is_refused() then says
+ * whether the request was refused. */
 uint64_t job_search(struct job *, const struct job_request *);
 static inline bool job_is_refused(const struct job *job) {
   return job->blank.reason != NULL;
@@ -87,15 +88,17 @@ static inline bool job_is_refused(const struct job *job) {
 /* Prints the error and makes the outcome "rejected". Returns false. */
 bool job_refuse(struct job *, const char *why);
 
-/* For restoring a checkpoint: an attempt that is ready for a result, or NULL after a failure;
- * and the completion of its task. */
+/* Opens an attempt without searching; NULL on failure. Also used to restore a checkpoint. */
 struct attempt *job_begin(struct job *, const struct job_request *, const struct variant_key *);
+/* Takes ownership of a finished attempt. A decisive one completes its task; any other is kept
+ * only if it got furthest. */
 void job_keep(struct job *, struct attempt *, bool is_decisive);
 
-/* Closes the search of a pause that an arena without memory has left behind, if any. */
+/* Closes the inner attempt, if any. One is left open when an arena runs out of memory in a
+ * pause. */
 void job_drop_inner(struct job *);
 
-/* Reports the violations found so far, if there is more to wait for. */
+/* Prints the new violations, unless all tasks are done. */
 void job_announce(struct job *);
 
 #endif

@@ -1,10 +1,10 @@
-/* job_file.c - the part of a checkpoint that says how far the whole job has come.
+/* job_file.c - the section of a checkpoint that records the progress of the whole job.
  *
  * It holds the effort spent on each task, and the results of the complete searches in the order
  * in which they ended. A task that ended at a limit is searched again, since the limits may
  * have changed, and so is one that an earlier version may have verified wrongly. A search is
- * named by its task, its stage and its number of partitions, from which the plan derives its
- * methods, the engine included.
+ * identified by its task, stage and number of partitions, from which the plan derives its
+ * methods and engine.
  */
 #include "driver/job_file.h"
 
@@ -69,7 +69,8 @@ static void put_search(const struct job *job, const struct attempt *a, struct si
 void job_file_put(void *context, struct sink *sink) {
   struct job *job = context;
   const double before = job->totals.seconds;
-  const bool is_unmerged = job->is_unmerged; /* perhaps only since the saved search began */
+  /* may have been set after the saved search began */
+  const bool is_unmerged = job->is_unmerged;
   job->totals.seconds += clock_now() - job->began;
   job->is_unmerged &= !(job->outer->variant->key.reductions & IR_MERGE);
   pass_effort(job, sink);

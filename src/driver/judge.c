@@ -1,4 +1,4 @@
-/* judge.c - what a finished search says about its task. See judge.h. */
+/* judge.c - decides what the result of a search proves about its task. See judge.h. */
 #include "driver/judge.h"
 
 #include "report/cycle.h"
@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* True if a finished search has met something that its merging does not preserve. A failing
- * step hides the state before it, which matters only if the search goes on after errors. */
+/* True if a complete search met something that statement merging does not preserve. A failing
+ * step hides the state before it, which matters only if the search continues after errors. */
 static bool merging_may_have_lost(const struct loaded *l, const struct search_options *search,
                                   const struct search_result *r) {
   const struct ir_model *model = l->model;
@@ -48,8 +48,9 @@ const char *judge_limit(const struct loaded *l, const struct outcome *outcome) {
                       fault->message, place);
 }
 
-/* A run that stays in an atomic sequence is no path of the product. The claim sees nothing new
- * on it, so only one that needs infinite runs, or counts steps, could be violated there. */
+/* A run that stays in an atomic sequence forever is not a path of the product. The claim
+ * observes no change on it, so only a claim that accepts cycles or counts steps could be
+ * violated there. */
 const char *judge_endless(const struct loaded *l, const struct outcome *outcome) {
   const struct claim *claim = outcome->shape->product_of;
   const struct search_result *r = outcome->result;
@@ -67,7 +68,7 @@ const char *judge_endless(const struct loaded *l, const struct outcome *outcome)
   return NULL;
 }
 
-/* Fairness to fewer processes admits more runs, so only a cycle needs this second look. */
+/* Fairness to fewer processes admits more runs, so only a cycle needs to be rechecked. */
 const char *judge_fairness(const struct loaded *l, const struct ts *ts,
                            const struct outcome *outcome) {
   const struct search_trail *trail = &outcome->result->error.trail;
@@ -85,7 +86,7 @@ const char *judge_fairness(const struct loaded *l, const struct ts *ts,
                       most);
 }
 
-/* The faults and the property of a claim come after those of the system. */
+/* A product numbers the claim's faults and property after those of the system. */
 bool judge_is_of_system(const struct ts_shape *system, const struct search_error *error) {
   switch (error->kind) {
   case SEARCH_NO_ERROR:
@@ -119,8 +120,8 @@ struct outcome_claim judge_unsearched(const struct loaded *l, const struct plan_
                                 .is_implied = task->is_implied};
 }
 
-/* Searches for claims look at assertions and ends too. Where one of these is the error, nothing
- * is known of the claim. */
+/* A search for a claim also checks assertions and end states. If one of these fails, the claim
+ * remains undecided. */
 struct outcome_claim judge_task(const struct loaded *l, const struct plan_task *task,
                                 const struct outcome *outcome) {
   const struct search_result *r = outcome->result;

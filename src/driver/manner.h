@@ -1,17 +1,17 @@
-/* manner.h - where a client of the driver can ask it to behave like Spin's verifier. */
+/* manner.h - settings that make the driver behave like Spin's verifier, pan. */
 #ifndef CAIRN_DRIVER_MANNER_H
 #define CAIRN_DRIVER_MANNER_H
 
 #include <stdbool.h>
 
-struct driver_manner { /* all zero: as `cairn check` */
-  /* Claims are searched only for errors without a cycle. The outcome does not show this, so
-   * the client has to say it. */
+struct driver_manner { /* all zero: behave like `cairn check` */
+  /* Claims are searched only for errors without a cycle. The outcome does not record this, so
+   * the client must report it. */
   bool skips_cycles;
-  /* Numbered trails are called STEM.SUFFIX, STEM1.SUFFIX and so on, and replace any file that
-   * was not read. NULL: they are called after the first trail. */
+  /* Numbered trails are named STEM.SUFFIX, STEM1.SUFFIX and so on, and replace any file that is
+   * not an input. NULL: their names derive from that of the first trail. */
   const char *trail_stem, *trail_suffix;
-  void (*trail_written)(const char *path); /* with a stem */
+  void (*trail_written)(const char *path); /* called for each trail; only with a stem */
 };
 
 #endif

@@ -1,7 +1,7 @@
-/* numbered.c - the files of --all-trails and of putrail(). See numbered.h.
+/* numbered.c - the numbered trail files of --all-trails and putrail(). See numbered.h.
  *
- * Each search of a task begins with the same number, so one that starts again replaces the
- * files of its predecessor.
+ * Every search of a task starts at the same number, so a restarted search overwrites the files
+ * of the earlier one.
  */
 #include "driver/numbered.h"
 
@@ -29,7 +29,7 @@ static void name_file(const struct numbered *n, long number, char path[static PA
   rerun_numbered(n->rerun, infix, number, path, PATH_MAX);
 }
 
-/* False, with the reason in `why`. */
+/* Writes the trail. On failure, returns false with the reason in `why`. */
 static bool save(const struct numbered *n, const char *path, const struct search_error *error,
                  char why[static TARGET_SENTENCE]) {
   const struct plan *plan = n->plan;

@@ -1,4 +1,5 @@
-/* numbered.h - the files of --all-trails and of putrail(), written during a search. */
+/* numbered.h - the numbered trail files of --all-trails and putrail(), written during a
+ * search. */
 #ifndef CAIRN_DRIVER_NUMBERED_H
 #define CAIRN_DRIVER_NUMBERED_H
 
@@ -8,24 +9,24 @@
 #include "report/outcome.h"
 
 struct numbered {
-  /* Filled in by the caller. */
+  /* Set by the caller. */
   const struct plan *plan;
-  const struct loaded *loaded; /* the variant whose events the trails have */
+  const struct loaded *loaded; /* the variant to which the trails' events refer */
   const struct rerun *rerun;
   const struct outcome *outcome;
   uint32_t task;
-  bool is_wanted; /* the client takes trails that no option names */
-  /* From numbered_attach() on. */
+  bool is_wanted; /* the client wants trails even without an option */
+  /* Set by numbered_attach() and later calls. */
   enum search_fairness fairness;
   uint64_t written, lost;
-  long least, most; /* of the numbers that were written */
+  long least, most; /* range of the numbers written */
 };
 
-/* Has the search hand out its trails, if any are wanted. */
+/* Installs numbered_write() as the search's trail callback, if trails are wanted. */
 void numbered_attach(struct numbered *, struct search_options *);
-/* Writes one; the context is the struct numbered. A failure is only a warning. */
+/* Writes one trail; the context is a struct numbered. A failure only causes a warning. */
 void numbered_write(void *context, long number, const struct search_error *);
-/* After the search: says which files there are, and how many are missing. */
+/* After the search, prints which files were written and how many were not. */
 void numbered_report(const struct numbered *);
 
 #endif

@@ -1,12 +1,13 @@
 /* pauses.c - the main search of a task, and what runs during its pauses.
  *
- * The main search pauses whenever its work has doubled. Then probes look for a deep error of
- * each open task, and the other tasks get a turn. Probes and turns start afresh and give their
- * memory back, so the main search loses nothing but time. Their allowances grow geometrically,
- * which bounds that loss: a tenth of the work for probes, a third for turns.
+ * The main search pauses whenever its work has doubled. Then probes (bounded depth-first
+ * searches) look for a deep error in each open task, and each other task gets a turn (a bounded
+ * run of its main search). Probes and turns start afresh and free their memory, so the main
+ * search loses only time. Their allowances grow geometrically, which bounds that loss to a
+ * tenth of the work for probes and a third for turns.
  *
- * Under a time limit the other tasks also get one turn by the clock, when the main search has
- * used its share.
+ * Under a time limit, the other tasks also get one timed turn when the main search has used its
+ * share.
  */
 #include "driver/pauses.h"
 
@@ -14,9 +15,9 @@
 #include "search/frontier/frontier.h"
 
 enum {
-  PROBE_PART = 10, /* of the work of a task, for its probes */
-  TURN_PART = 4,   /* of the work of the main search, for a turn of all other tasks */
-  TURN_GROWS = 4   /* a turn has at least so many times the allowance of the one before */
+  PROBE_PART = 10, /* probes get this fraction of a task's work */
+  TURN_PART = 4,   /* a round of turns gets this fraction of the main search's work */
+  TURN_GROWS = 4   /* minimum ratio between successive allowances of a task */
 };
 
 bool pauses_allow_restart(const struct job *job) {
@@ -25,7 +26,8 @@ bool pauses_allow_restart(const struct job *job) {
          !v[OPTION_CHECK].given && !v[OPTION_SELF_CHECK].given;
 }
 
-/* Some methods take all the memory there is, and some share their state between searches. */
+/* Nesting is impossible with methods that take all available memory or share state between
+ * searches. */
 bool pauses_allow_nesting(const struct job *job) {
   const struct search_options *search = &job->plan->search;
   const struct ts *ts = job->plan->loaded->ts;
@@ -38,7 +40,7 @@ static uint64_t first_states(const struct job *job) {
   return job->plan->o->value[OPTION_PLAN_AFTER].number;
 }
 
-/* How much work it takes at least to get beyond that many states; 0: the search is there. */
+/* A lower bound on the work needed to exceed `states` states; 0 if the search already has. */
 static uint64_t work_to(uint64_t states, const struct search_figures *figures) {
   const uint64_t seen = figures->stored > figures->visited ? figures->stored : figures->visited;
   return seen > states ? 0 : states - seen + 1;
@@ -87,8 +89,8 @@ static uint64_t search_inner(struct job *job, uint32_t task, enum plan_stage sta
 struct pauses {
   struct job *job;
   uint32_t task;
-  double share_ends; /* 0: the time is not shared, or that turn is over */
-  bool is_spent;     /* memory ran out in a pause: there are no more */
+  double share_ends; /* 0: time is not shared, or the timed turns are over */
+  bool is_spent;     /* a pause ran out of memory, so none follow */
 };
 
 static bool gets_turn(const struct pauses *p, uint32_t task) {
@@ -105,7 +107,7 @@ static void probe(const struct pauses *p, uint32_t task, uint64_t work) {
   effort->probes++;
 }
 
-/* The open tasks divide what the work of the main search allows. */
+/* The open tasks share the probe allowance equally. */
 static void probe_all(const struct pauses *p, uint64_t work) {
   const uint32_t open = job_count_open(p->job);
   for (uint32_t i = 0; i < p->job->plan->n_tasks; i++)
@@ -136,7 +138,8 @@ static void share_time(const struct pauses *p) {
       search_inner(job, i, PLAN_MAIN, UINT64_MAX, (job->deadline - clock_now()) / waiting--);
 }
 
-/* A main search that had no first one before it is left alone while it is as small. */
+/* If there was no first search, probes and turns wait until the main search exceeds the size of
+ * one. */
 static void work_in_pause(struct pauses *p, const struct search_figures *figures,
                           uint64_t work) {
   struct job_task *task = &p->job->task[p->task];
@@ -155,7 +158,8 @@ static void work_in_pause(struct pauses *p, const struct search_figures *figures
   }
 }
 
-/* If the arena runs out of memory here, the main search must not be lost. */
+/* The pause callback. It catches an arena that runs out of memory, so that the main search is
+ * not lost. */
 static bool pause_main(void *context, const struct search_figures *figures, uint64_t work,
                        uint64_t *due) {
   struct pauses *p = context;

@@ -4,7 +4,7 @@
 
 #include "driver/job.h"
 
-/* True if a search of this job can be given up and made again with the same result. */
+/* True if a search of this job can be abandoned and repeated with the same result. */
 bool pauses_allow_restart(const struct job *);
 /* True if one search of this job can run during a pause of another. */
 bool pauses_allow_nesting(const struct job *);

@@ -1,8 +1,7 @@
 /* plan.c - which searches answer a request, and with which methods.
  *
- * Without --claim and --property a model is asked everything that it says of itself: the
- * properties of its states, then each of its claims. Each is a task of its own, with a search
- * of its own.
+ * Without --claim and --property, everything that the model specifies is checked: its safety
+ * properties, then each of its claims. Each is a separate task with its own search.
  *
  * A claim stops following runs that cannot violate it, so its search may miss safety errors.
  * With --ltl or --invariant a safety search is therefore implied.
@@ -17,13 +16,13 @@
 
 #include <string.h>
 
-/* What --property asks of runs without end; 0: nothing in particular. */
+/* The liveness properties that --property names; 0 if there are none. */
 static uint64_t asked_of_runs(const struct options *o) {
   return o->value[OPTION_PROPERTY].number & (OPTIONS_ACCEPTANCE | OPTIONS_PROGRESS);
 }
 
-/* Formulas of the command line need not be named; the others are all asked about, unless some
- * are named or --property asks for less. */
+/* True if the claim is to be checked. Formulas from the command line always are. The model's
+ * claims are too, unless --claim selects others or --property excludes them. */
 static bool is_chosen(const struct options *o, const struct claim *claim) {
   const uint64_t runs = asked_of_runs(o);
   const bool named = o->value[OPTION_CLAIM].given;
@@ -51,7 +50,8 @@ static bool asks_of_states(const struct plan *p, uint32_t n_claims) {
          !o->value[OPTION_LTL].given;
 }
 
-/* Labels are Promela's; of others --property would be answered without having been asked. */
+/* Refuses a liveness --property that would hold vacuously because only Promela has the labels
+ * for it. Returns the message, or NULL. */
 static const char *nothing_to_ask(const struct plan *p, uint32_t n_claims) {
   const uint64_t runs = asked_of_runs(p->o);
   const struct ts_shape *shape = p->loaded->ts->shape;
@@ -68,7 +68,7 @@ static const char *nothing_to_ask(const struct plan *p, uint32_t n_claims) {
   return NULL;
 }
 
-/* ---- its methods ---- */
+/* ---- the methods of a task ---- */
 
 static const struct engine *engine_of(const struct plan *p, const struct claim *claim) {
   const char *name = p->o->value[OPTION_CYCLES].text;
@@ -84,8 +84,8 @@ static const struct engine *engine_of(const struct plan *p, const struct claim *
   return engine_by_name(name);
 }
 
-/* The claim as it runs: with several marks where the engine can use them, and fairness leaves
- * room for them. */
+/* Returns the claim's generalised Buchi form if the engine supports several acceptance marks
+ * and fairness leaves enough goals for them; else the claim itself. */
 static const struct claim *form_of(const struct plan *p, const struct claim *claim) {
   const struct engine *engine = engine_of(p, claim);
   const bool fair = p->search.fairness != SEARCH_UNFAIR;
@@ -97,7 +97,8 @@ static const struct claim *form_of(const struct plan *p, const struct claim *cla
   return general;
 }
 
-/* Each process is a goal of a fair cycle, beside the marks. */
+/* A fair cycle has one goal per process and one per acceptance mark. Returns a refusal if there
+ * are too many, or NULL. */
 static const char *too_many(const struct plan *p, const struct claim *claim) {
   const uint32_t n = fair_processes(p->loaded->ts->shape), most = FAIR_GOALS - claim->n_marks;
   if (p->search.fairness == SEARCH_UNFAIR || !claim->has_cycles || n <= most)
@@ -108,8 +109,9 @@ static const char *too_many(const struct plan *p, const struct claim *claim) {
                       most, n);
 }
 
-/* A table of bits that fills up breadth-first hides all but the first levels, so the plan
- * searches it depth-first, which takes one thread. A depth limit needs the levels. */
+/* True if the plan searches a bit store depth-first, and hence on one thread. A table that
+ * fills up breadth-first hides all but the first levels. A depth limit, however, needs
+ * levels. */
 static bool descends(const struct plan *p) {
   const struct option_value *v = p->o->value;
   return p->is_automatic && p->search.store.kind->sized && !p->keeps_levels &&
@@ -117,8 +119,8 @@ static bool descends(const struct plan *p) {
          !v[OPTION_MAX_DEPTH].given;
 }
 
-/* Where the user does not say, the order is one that the engine can use. The runs of
- * a swarm differ most if they are depth-first. */
+/* Without --order, chooses an order that the engine supports. The runs of a swarm differ most
+ * if they are depth-first. */
 static void choose_order(struct plan *p, const struct engine *engine) {
   if (p->o->value[OPTION_ORDER].given)
     return;
@@ -130,7 +132,8 @@ static void choose_order(struct plan *p, const struct engine *engine) {
   p->order = p->search.order.kind->name;
 }
 
-/* Where the user leaves it open, what is sound for this task, and can bring something. */
+/* Under --reduce auto, enables the reduction if it is sound for this task and can have an
+ * effect. */
 static void choose_reduction(struct plan *p) {
   if (p->search.reduce.automatic && p->loaded->ts->shape->control == NULL)
     p->search.reduce.kind = NULL;
@@ -173,12 +176,12 @@ void plan_begin(struct plan *p, const struct plan_task *task, uint32_t partition
   choose_reduction(p);
 }
 
-/* The methods that the command insists on. */
+/* Sets the methods that the command requires, without automatic threads. */
 static void choose_methods(struct plan *p, const struct plan_task *task) {
   plan_begin(p, task, plan_demands(p, task));
 }
 
-/* The sentence of a rule about the first task that breaks it. */
+/* Formats a rule's message for the first task that breaks it. */
 static const char *sentence_of(struct plan *p, uint32_t rule) {
   uint32_t i = 0;
   do
@@ -189,7 +192,8 @@ static const char *sentence_of(struct plan *p, uint32_t rule) {
   return sentence;
 }
 
-/* All tasks are judged before the first one is searched. */
+/* Checks all tasks against the rules before any is searched. Returns the refusal, or NULL. A
+ * rule about an option without effect counts only if every task breaks it. */
 static const char *refusal(struct plan *p) {
   rules_set any = 0, all = ~(rules_set)0;
   for (uint32_t i = 0; i < p->n_tasks; i++) {
@@ -210,7 +214,7 @@ static const char *refusal(struct plan *p) {
   return NULL;
 }
 
-/* Where the user asks for a choice that the model or its claims do not let a search make. */
+/* Warns if the model or one of its claims prevents the requested partial order reduction. */
 static void warn_counted(const struct plan *p) {
   if (p->loaded->names_choosing && p->loaded->language->traits & LANGUAGE_IS_PROGRAM)
     fputs("warning: --reduce por has no effect on a model in C, which does not describe its "
@@ -254,8 +258,8 @@ static bool may_be_unsafe(const struct loaded *l) {
   return shape->n_properties > 0;
 }
 
-/* True if the tasks so far, all for claims, may need a safety search behind them. Under the
- * automatic plan that depends on the stage in which they end. */
+/* True if the tasks so far, which are all for claims, may need a safety search after them.
+ * Under the automatic plan, that depends on the stage in which they end. */
 static bool implies_safety(struct plan *p) {
   if (p->loaded->checked != 0) /* these facts are tested on the system alone */
     return true;
@@ -310,8 +314,8 @@ static const char *choose_tasks(struct plan *p) {
 
 /* ---- falling back to safety ---- */
 
-/* A command that is acceptable only with --property safety runs that way, with a warning,
- * unless one of its options is about liveness. */
+/* A command that is valid only with --property safety runs with it, after a warning, unless one
+ * of its options concerns liveness. */
 static bool may_fall_back(const struct plan *p) {
   static const enum option prevents[] = {OPTION_PROPERTY, OPTION_LTL,     OPTION_CYCLES,
                                          OPTION_FAIRNESS, OPTION_QUERIES, OPTION_CHECKPOINT,

@@ -9,19 +9,19 @@
 #include "transport/ranks.h"
 
 struct plan_task {
-  uint32_t claim;  /* of the shape; TS_NONE: safety */
-  bool is_implied; /* the safety search behind a formula or an invariant; the last task */
+  uint32_t claim;  /* index into the shape's claims; TS_NONE: safety */
+  bool is_implied; /* the safety search added to a formula or an invariant; the last task */
 };
 
 struct plan_threads { /* see threads.h */
-  uint32_t n;         /* that a search may use */
+  uint32_t n;         /* how many a search may use */
   bool are_wanted;    /* by the command or by the automatic plan */
   bool is_automatic;  /* the command gives no number */
-  bool is_swarm;      /* the runs of --runs are varied, and made side by side */
+  bool is_swarm;      /* the runs of --runs are varied and concurrent */
 };
 
 struct plan {
-  /* What is asked, filled in by the caller. */
+  /* The request, set by the caller. */
   struct driver_manner manner;
   const struct options *o;
   struct loaded *loaded;
@@ -29,8 +29,7 @@ struct plan {
   uint32_t n_invariants;
   struct net_queries queries; /* n is 0: none were given */
   bool is_automatic;          /* tasks go through the stages of stages.h */
-  bool
-      keeps_levels; /* resumes a search of a release whose plan used bit stores breadth-first */
+  bool keeps_levels; /* resuming a release whose plan searched bit stores breadth-first */
   struct plan_threads threads;
   struct ranks *ranks; /* of --mpi, or NULL */
   /* From methods_read(), then adjusted to the current task. */
@@ -45,8 +44,8 @@ struct plan {
 
 /* Lists the tasks for the compiled model. Returns why the request is refused, or NULL. */
 const char *plan_choose(struct plan *);
-/* Sets `search` and `order` to the methods that the options give a task, for a search with that
- * many partitions; 0: a sequential one. */
+/* Sets `search` and `order` to the task's methods, for a search with this many partitions (0:
+ * sequential). */
 void plan_begin(struct plan *, const struct plan_task *, uint32_t partitions);
 /* True if only fair cycles violate the task's claim. */
 bool plan_needs_fairness(const struct plan *, const struct plan_task *);
@@ -55,7 +54,7 @@ uint32_t plan_demands(const struct plan *, const struct plan_task *);
 /* The task's claim in a variant of the model, as the engine needs it; NULL for safety. */
 const struct claim *plan_claim(const struct plan *, const struct plan_task *,
                                const struct loaded *);
-/* True if a complete search for this claim meets every safety error. */
+/* True if a complete search for this claim finds every safety error. */
 bool plan_covers(const struct claim *, const struct search_options *);
 /* Why the tasks cannot verify all that was asked, or NULL. */
 const char *plan_omission(const struct plan *);

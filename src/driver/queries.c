@@ -1,6 +1,6 @@
 /* queries.c - `cairn check NET --queries FILE`: formulas of the Model Checking Contest.
  *
- * Answers take the place of the verdict. An answer that one marking gives is right however
+ * Answers replace the verdict. An answer with a single marking as its witness is valid however
  * the search ended; the others need all markings, from an exact search.
  */
 #include "driver/queries.h"
@@ -10,7 +10,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-/* A name of a question, or a file. */
+/* `text` is the name of a predefined query, or of a file. */
 static bool read_one(struct loaded *l, const char *text, struct queries_list *list) {
   const struct net *net = loaded_net(l)->net;
   if (queries_named(list, net, text))
@@ -71,7 +71,7 @@ static const char *answer_text(const struct loaded *l, const struct net_query *q
   }
 }
 
-/* The search has found a run that its claim accepts. */
+/* True if the search has found a run that its claim accepts. */
 static bool is_accepted(const struct outcome *outcome) {
   const enum search_error_kind kind = outcome->result->error.kind;
   return (kind == SEARCH_CLAIM || kind == SEARCH_ACCEPTANCE) && outcome->reason == NULL &&

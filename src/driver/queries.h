@@ -9,8 +9,8 @@
 
 /* Reads the formulas that the options name, once the net is parsed. False after an error. */
 bool queries_load(struct net_queries *, struct loaded *);
-/* Records what the outcome's search has decided, and gives the outcome all answers so far.
- * `is_live`: no terminal component has shown the contrary. */
+/* Records the queries that the outcome's search has decided, and stores all answers so far in
+ * the outcome. `is_live` is true if no terminal component has refuted liveness. */
 void queries_answer(struct net_queries *, const struct loaded *, struct outcome *,
                     bool is_live);
 

@@ -1,17 +1,16 @@
-/* replay.c - the counterexample of a reduced model, gone again in the model as it is.
+/* replay.c - replays a counterexample in the model without dead variable reduction.
  *
- * With dead variables at zero a search finds the right steps but shows values that the model
- * never had. The events are the same ones without that reduction, so the model is compiled once
- * more and the run is that of the true model. A cycle need not close at once there: dead
- * variables may have other values the first time round. What is dead was last written from what
- * is live, so that they are the same from the second time on, and one round more is gone before
- * the cycle begins.
+ * A search that zeroes dead variables finds the right steps, but shows values that the model
+ * never had. The events are the same without that reduction, so the model is recompiled and the
+ * trail replayed in it. A cycle may not close at once there, because dead variables can have
+ * other values in its first iteration. They were last written from live ones, so they repeat
+ * from the second iteration on, and unrolling the cycle once is enough.
  */
 #include "driver/replay.h"
 
 #include <string.h>
 
-/* The attempt's system in the variant without dead variable reduction. */
+/* Opens the attempt's system in the variant without dead variable reduction. */
 static bool open_unreduced(struct attempt *a, struct variants *variants, struct system *s) {
   struct variant_key key = a->variant->key;
   key.reductions &= ~(uint32_t)IR_DEAD;
@@ -27,7 +26,7 @@ static bool open_unreduced(struct attempt *a, struct variants *variants, struct 
   return system_open(s, l, plan_claim(a->plan, a->task, l)) == NULL;
 }
 
-/* The cycle once more, before it begins. False: no memory. */
+/* Copies one iteration of the cycle into the prefix. False if memory ran out. */
 static bool go_round(const struct loaded *l, struct outcome *outcome) {
   struct search_trail *trail = &outcome->result->error.trail;
   const size_t cycle = trail->n_cycle * sizeof *trail->event;
@@ -52,7 +51,7 @@ static bool count(void *context, uint32_t n, const struct ts_edge *edge, const u
   return true;
 }
 
-/* Whether the run can be gone in the model as it is. */
+/* True if the trail replays in this system, and its cycle, if any, closes. */
 static bool is_run(const struct loaded *l, const struct system *s,
                    const struct search_trail *trail) {
   uint32_t n = 0;

@@ -4,9 +4,9 @@
 
 #include "driver/attempt.h"
 
-/* Moves an attempt with a counterexample to the variant without dead variable reduction. If the
- * counterexample does not replay there, the outcome becomes inconclusive. False if memory ran
- * out: the attempt has no counterexample then. */
+/* Switches an attempt with a counterexample to the variant without dead variable reduction. If
+ * the counterexample does not replay there, the outcome becomes inconclusive. False if memory
+ * ran out; the attempt then has no counterexample. */
 bool replay_unreduced(struct attempt *, struct variants *);
 
 #endif

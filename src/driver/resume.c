@@ -1,9 +1,9 @@
-/* resume.c - do the options given with --resume describe the search in the checkpoint?
+/* resume.c - checks that the options given with --resume describe the saved search.
  *
  * A resumed search always runs with the settings in the file, spelled as they are there,
  * because model hashes depend on the spelling. Each setting on the command line must have the
- * same effect. Some defaults depend on the model, so this is decided once the methods are
- * chosen.
+ * same effect. Some defaults depend on the model, so the comparison is made after the methods
+ * are chosen.
  */
 #include "driver/resume.h"
 #include "driver/load/applicable.h"
@@ -16,7 +16,7 @@
 #include <ctype.h>
 #include <string.h>
 
-/* A command line and the methods that it names. */
+/* One side of the comparison: a command line and the methods that it names. */
 struct side {
   const struct options *o;
   struct methods methods;
@@ -37,7 +37,8 @@ static bool is_word(char c) {
   return isalnum((unsigned char)c) || c == '_';
 }
 
-/* Equal but for white space that separates no words and is not quoted. */
+/* Compares two expressions, ignoring white space that separates no words. Expressions with
+ * quotes must match exactly. */
 static bool same_expression(const char *a, const char *b) {
   if (a == NULL || b == NULL)
     return a == b;
@@ -82,7 +83,7 @@ static bool same_order(const struct plan *p, const struct side *asked) {
           same_expression(asked->o->value[OPTION_ORDER].text, p->o->value[OPTION_ORDER].text));
 }
 
-/* A number or size that is left out is the saved one. */
+/* An omitted parameter or size matches the saved one. */
 static bool same_store(const struct side *asked, const struct side *saved) {
   const struct search_store_options *a = &asked->search.store, *b = &saved->search.store;
   const uint32_t parameter =
@@ -100,7 +101,7 @@ static bool same_forgetting(const struct side *asked, const struct side *saved) 
          same_expression(asked->methods.strategy_text, saved->methods.strategy_text);
 }
 
-/* `l` and `search` say what the saved options name, or what became of that for this model. */
+/* `l` and `search` hold the saved reductions, either as named or as adapted to this model. */
 static bool same_reductions(const struct side *asked, const struct loaded *l,
                             const struct search_options *search) {
   const struct search_reduce_options *a = &asked->search.reduce, *b = &search->reduce;

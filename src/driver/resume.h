@@ -5,8 +5,8 @@
 #include "driver/checkpoint.h"
 #include "driver/plan.h"
 
-/* Once the plan has begun its first task: returns a sentence about an option that
- * contradicts the checkpoint, or NULL. */
+/* Returns a message if an option contradicts the checkpoint, else NULL. plan_begin() must have
+ * been called for the first task. */
 const char *resume_compare(struct checkpoint *, const struct plan *);
 
 #endif

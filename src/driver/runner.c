@@ -13,7 +13,7 @@
 
 #include "base/clock.h"
 
-/* A violation is reported on its own only if the user has to wait for the rest. */
+/* A violation is announced early only if the user would have to wait for the other results. */
 static const double WAIT_SECONDS = 0.5;
 
 static bool goes_on(const struct job *job) {
@@ -24,7 +24,7 @@ static bool is_due(const struct job *job, uint32_t task) {
   return goes_on(job) && job_is_open(job, task) && job->task[task].failure == NULL;
 }
 
-/* A task that is alone needs a first search only if its main search would be another one. */
+/* A single task needs a first search only if its main search uses other methods. */
 static bool needs_first(const struct job *job, uint32_t task) {
   return job_count_open(job) > 1 || job_reduces(job, task) ||
          (job->plan->is_automatic && job->task[task].partitions > 0);
@@ -41,7 +41,7 @@ static void search_first(struct job *job) {
 }
 
 /* If the reduced model does not compile within the memory budget, the plain one is searched. If
- * it is the time that is up, the first search is repeated to write the checkpoint. */
+ * time ran out instead, the first search is repeated to write the checkpoint. */
 static void search_main(struct job *job, uint32_t task, double seconds) {
   const bool is_resumed = checkpoint_is_pending(job->checkpoint);
   job_announce(job);
@@ -59,7 +59,7 @@ static void search_main(struct job *job, uint32_t task, double seconds) {
   }
 }
 
-/* 0: all that is left. */
+/* The task's share of the remaining time, in seconds; 0: all of it. */
 static double share_of(const struct job *job, uint32_t task) {
   uint32_t waiting = 0;
   for (uint32_t i = task; i < job->plan->n_tasks; i++)
@@ -71,7 +71,7 @@ static double share_of(const struct job *job, uint32_t task) {
   return left > 0 ? left / waiting : 0;
 }
 
-/* A task whose share was too short starts again if more time than that is left. */
+/* A task that used up its share is restarted if more time than that is left. */
 static void search_all_main(struct job *job) {
   for (uint32_t i = 0; i < job->plan->n_tasks; i++)
     if (is_due(job, i))

@@ -10,7 +10,7 @@
 
 #include <string.h>
 
-/* Whether something is asked for that there is not. */
+/* True if the options name a claim or a formula. */
 static bool asks_for_any(const struct options *o) {
   uint32_t cursor = 0;
   for (const char *text; (text = options_next(o, OPTION_CLAIM, &cursor)) != NULL;)

@@ -33,7 +33,7 @@ bool stages_apply(const struct options *o, const struct loaded *l) {
       OPTION_CHECK,      OPTION_SELF_CHECK,   OPTION_MAX_ERRORS, OPTION_ALL_TRAILS};
   static const enum option property[] = {OPTION_PROPERTY, OPTION_INVARIANT, OPTION_LTL,
                                          OPTION_CLAIM};
-  if (ts_trail_requests(l->ts) != NULL) /* each stage would write them anew */
+  if (ts_trail_requests(l->ts) != NULL) /* each stage would write these trails again */
     return false;
   if (o->value[OPTION_PLAN].given)
     return o->value[OPTION_PLAN].number == OPTIONS_PLAN_AUTO;
@@ -64,7 +64,7 @@ static struct plan_obstacle obstacle(unsigned reductions, const char *cause, str
   return found;
 }
 
-/* The feature that switches off most. */
+/* The feature of the model or claim that disables the most reductions. */
 static struct plan_obstacle find_obstacle(const struct plan *p, const struct claim *claim) {
   const struct ir_model *m = p->loaded->model;
   const unsigned steps = PLAN_POR | PLAN_MERGE;

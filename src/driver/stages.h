@@ -10,17 +10,18 @@
 struct stages_reductions {
   unsigned of_model;                 /* enum ir_reduction */
   const struct reduction_kind *kind; /* partial order reduction, or NULL */
-  bool drops_fairness;               /* that one is sound only if all runs count */
-  struct plan_obstacle obstacle;     /* why there are no more; `cause` NULL: there is none */
+  bool drops_fairness;               /* `kind` is sound only without fairness */
+  struct plan_obstacle obstacle;     /* what prevents more reductions; `cause` NULL: nothing */
 };
 
 /* True if the command gets the automatic plan; the model must be parsed. */
 bool stages_apply(const struct options *, const struct loaded *);
-/* Calls plan_begin(). There are none if the command names reductions itself. */
+/* The task's reductions; none if the command has --reduce. Calls plan_begin(). */
 struct stages_reductions stages_reductions(struct plan *, const struct plan_task *);
 /* True if the plan may add probes to a task's search. */
 bool stages_may_probe(const struct plan *);
-/* Turns the options of a task's sequential search into those of its n-th probe, from 0 on. */
+/* Turns the options of a task's sequential search into those of its n-th probe, counted from
+ * 0. */
 void stages_make_probe(struct search_options *, uint64_t n, bool is_beside_parallel);
 
 #endif

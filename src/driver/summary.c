@@ -13,7 +13,7 @@ static bool is_reported(const struct job *job, uint32_t task) {
   return job->task[task].is_done || job_is_open(job, task);
 }
 
-/* What kept an open task from its answer. */
+/* The limit that left an open task undecided. */
 static enum search_limit limit_of(const struct job *job, const struct job_task *task) {
   if (job->ending != SEARCH_NO_LIMIT)
     return job->ending;
@@ -51,7 +51,8 @@ static void answer_all(struct summary *s, struct job *job) {
   }
 }
 
-/* The first violation that was found, else the first doubt, else the first task. */
+/* Chooses the first violation found, else the first inconclusive attempt, else the first
+ * task's. */
 static struct attempt *choose_shown(const struct job *job) {
   struct attempt *shown = job->violation;
   for (uint32_t i = 0; i < job->plan->n_tasks && job->violation == NULL; i++) {
@@ -84,7 +85,7 @@ static void add_obstacle(struct plan_report *report, struct plan_obstacle *list,
   list[report->n_obstacles++] = *o;
 }
 
-/* It describes the search for the violation, or else the largest one. */
+/* The report describes the search that found the violation, or else the largest search. */
 static void report_plan(struct summary *s, const struct job *job) {
   static const struct plan_obstacle no_memory = {
       PLAN_POR | PLAN_MERGE | PLAN_DEAD, "the memory budget", NULL, {0}};

@@ -6,14 +6,14 @@
 #include "driver/job.h"
 
 struct summary {
-  struct attempt *shown; /* whose outcome is that of the job; NULL: no search was made */
+  struct attempt *shown; /* its outcome is the job's; NULL: no search ran */
   struct outcome_claim *answer;
   uint32_t n_answers;
   struct native_figures native; /* of the model that was searched */
   struct plan_report plan;
 };
 
-/* After the runner. */
+/* Call it after runner_run(). */
 void summary_make(struct summary *, struct job *);
 
 #endif

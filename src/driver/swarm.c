@@ -1,8 +1,9 @@
-/* swarm.c - differently seeded and ordered searches, side by side.
+/* swarm.c - swarm verification: concurrent searches with different seeds and successor orders.
  *
- * The clock decides nothing. Of the runs of a wave that find an error, the one that needed the
- * least work wins, and the lowest of equals. So a run may be abandoned as soon as its work
- * exceeds that of a known error, and whatever runs did beyond that point is discarded.
+ * The result does not depend on timing. Among the runs of a wave that find an error, the one
+ * with the least work wins, and the lowest index breaks ties. So a run may be abandoned as soon
+ * as its work exceeds that of a known error, and whatever it did beyond that point is
+ * discarded.
  */
 #include "driver/swarm.h"
 
@@ -16,23 +17,23 @@
 
 enum { MARKS = 64, APART = 128 /* bytes between blocks, so that they share no cache line */ };
 
-static const uint64_t LEAST_SHARE = UINT64_C(4) << 20; /* of the budget, for a run */
+static const uint64_t LEAST_SHARE = UINT64_C(4) << 20; /* the smallest budget for a run */
 
 struct member {
   struct swarm *swarm;
   struct budget *share;
-  void *block; /* of the summary, or NULL */
+  void *block; /* this run's block of the search summary, or NULL */
   uint32_t n_marks;
   struct {
     uint64_t work, stored;
-  } mark[MARKS]; /* whenever the work had doubled */
+  } mark[MARKS]; /* taken whenever the work has doubled */
 };
 
 struct swarm {
   const struct swarm_wave *wave;
   struct swarm_run *run;
   struct member *member;
-  _Atomic uint64_t least; /* work of a run that has ended the swarm */
+  _Atomic uint64_t least; /* the least work of a run that has ended the swarm */
   atomic_bool is_stopped; /* by the caller's progress() */
   double began;
   pthread_t caller;
@@ -44,7 +45,7 @@ bool swarm_is_ended_by(const struct search_result *r) {
          r->limit == SEARCH_PLACES || r->limit == SEARCH_ANSWERED;
 }
 
-/* A table of a given size leaves a fifth of its share to the open states. */
+/* A table of fixed size may take four fifths of a run's share; the rest is for open states. */
 uint32_t swarm_width(const struct search_options *options, const struct budget *budget,
                      uint32_t threads) {
   const uint64_t table = options->store.size + options->store.size / 4;
@@ -56,6 +57,7 @@ uint32_t swarm_width(const struct search_options *options, const struct budget *
 
 /* ---- one run ---- */
 
+/* The pause callback: samples the state count, and abandons a run that can no longer win. */
 static bool may_win(void *member, const struct search_figures *figures, uint64_t work,
                     uint64_t *due) {
   struct member *m = member;
@@ -67,7 +69,7 @@ static bool may_win(void *member, const struct search_figures *figures, uint64_t
   return work <= atomic_load(&m->swarm->least);
 }
 
-/* The caller hears of the run on its own thread only. */
+/* The caller's progress() is invoked only on the caller's own thread. */
 static bool show_progress(void *member, const struct search_figures *figures) {
   struct swarm *s = ((struct member *)member)->swarm;
   const struct search_options *options = s->wave->options;
@@ -92,7 +94,7 @@ static bool visit(void *member, const struct search_visited *visited) {
          !visitor_has_enough(options->visitor, m->block);
 }
 
-/* Reductions that go by the order of actions need the successors as they were fired. */
+/* Reductions that depend on the order of actions need the successors in firing order. */
 static enum search_siblings siblings_of(const struct search_options *options, uint32_t run) {
   if (run == 0 || !rules_is_path(options->order.kind) ||
       rules_leaning(&options->reduce) != NULL)
@@ -116,7 +118,7 @@ static void make_run(void *swarm, uint32_t i) {
   if (options.limit.seconds > 0) /* it may have waited for a thread */
     options.limit.seconds = search_seconds_until(s->began + options.limit.seconds);
   search_run_once(s->wave->ts, &options, m->share, result);
-  result->budget = s->wave->budget; /* it outlives the share, and counts here as well */
+  result->budget = s->wave->budget; /* the result outlives the share, and is charged here too */
   uint64_t least = atomic_load(&s->least);
   while (swarm_is_ended_by(result) && result->work < least &&
          !atomic_compare_exchange_weak(&s->least, &least, result->work))
@@ -157,6 +159,7 @@ static void close_members(struct swarm *s) {
   budget_free(s->wave->budget, BUDGET_OTHER, s->member, s->wave->n * sizeof *s->member);
 }
 
+/* Discards run `i` if it did more work than the winner; otherwise merges its summary. */
 static void settle(struct swarm *s, uint32_t i) {
   const struct search_options *options = s->wave->options;
   const struct member *m = &s->member[i];

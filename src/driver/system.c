@@ -49,7 +49,7 @@ void system_close(struct system *s) {
   s->product = NULL;
 }
 
-/* Of --check merge and dead: how many states were not tested. */
+/* Reports on --check merge and --check dead. Returns the number of states left untested. */
 static uint64_t judge_reductions(const struct system *s, const struct options *o,
                                  const char **doubt) {
   if (s->facts == NULL)

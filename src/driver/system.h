@@ -9,7 +9,7 @@ struct outcome;
 
 struct system {
   struct ts *base;       /* the model, or its product with the claim */
-  struct ts *product;    /* the latter, or NULL */
+  struct ts *product;    /* that product, or NULL */
   struct ts *ts;         /* what is searched: the base, or the outermost decorator */
   struct ts *checker;    /* NULL without --self-check */
   struct ts *diamond;    /* NULL without --check independence */
@@ -21,8 +21,8 @@ struct system {
 const char *system_open(struct system *, const struct loaded *, const struct claim *);
 /* Adds the decorators that the options name. False if memory ran out. */
 bool system_wrap(struct system *, const struct loaded *);
-/* After the search: prints what the self-checks found, and sets outcome.reason if that spoils
- * the verdict. */
+/* After the search, prints what the self-checks found, and sets outcome->reason if that
+ * invalidates the verdict. */
 void system_judge(const struct system *, const struct options *, struct outcome *);
 /* Closes the decorators. */
 void system_unwrap(struct system *);

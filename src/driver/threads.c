@@ -1,7 +1,7 @@
 /* threads.c - how many threads search, and which tasks get them.
  *
- * --threads N is a demand, which plan.c has the rules judge like any other method. Automatic
- * threads are an offer: a task that would break a rule with them stays sequential.
+ * --threads N is mandatory, so plan.c checks it against the rules like any other method.
+ * Automatic threads are optional: a task that would break a rule with them stays sequential.
  */
 #include "driver/threads.h"
 
@@ -13,7 +13,7 @@
 /* OWCTY passes over the states several times, so it takes this many workers to beat ndfs. */
 enum { OWCTY_LEAST_WORKERS = 4 };
 
-/* Of the budget, for each automatic worker. */
+/* The memory budget needed for each automatic worker. */
 static const uint64_t WORKER_BYTES = UINT64_C(64) << 20;
 
 /* CAIRN_CPUS makes automatic threads independent of the machine. */
@@ -55,8 +55,8 @@ void threads_choose(struct plan *p) {
   t->is_swarm = v[OPTION_RUNS].number > 1 && asked->given && t->are_wanted && allows_swarm(p);
 }
 
-/* True if partitions break a rule; with `counts_idle`, also if an option would lose its effect.
- */
+/* True if a parallel search breaks a rule that a sequential one does not. Rules about options
+ * without effect count only with `counts_idle`. */
 static bool breaks_more(struct plan *p, const struct plan_task *task, bool counts_idle) {
   plan_begin(p, task, 0);
   const rules_set before = rules_all_broken(&p->methods.judged);
@@ -88,16 +88,17 @@ uint32_t threads_partitions(struct plan *p, const struct plan_task *task) {
   return t->is_automatic && p->search.engine != NULL && t->n < OWCTY_LEAST_WORKERS ? 0 : t->n;
 }
 
-/* The states inside an atomic sequence lie on the stack (native/emit/common/frames.c): at most
- * 4,098 rows, in 1 MiB or else 66 rows, and a descriptor for each. */
+/* Bounds the stack needed for the states inside an atomic sequence
+ * (native/emit/common/frames.c): at most 4,098 rows, limited to 1 MiB plus 66 rows, and a
+ * descriptor for each. */
 static uint64_t sequence_bytes(uint64_t stride) {
   const uint64_t short_rows = 4098 * stride, long_rows = (1 << 20) + 66 * stride;
   return (short_rows < long_rows ? short_rows : long_rows) + (192 << 10);
 }
 
-/* libtcc gives each temporary a stack slot of its own, which is far smaller than the expression
- * nodes that it stems from. Users' C code and the search for predecessors have no known bound.
- */
+/* libtcc gives each temporary its own stack slot, which is far smaller than the expression
+ * nodes that it stems from. There is no known bound for the user's C code or for computing
+ * predecessors. */
 size_t threads_stack_bytes(const struct loaded *l) {
   uint64_t bytes = THREAD_STACK_SMALL;
   if (loaded_net(l) != NULL)

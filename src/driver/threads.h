@@ -4,7 +4,7 @@
 
 #include "driver/plan.h"
 
-/* Sets plan->threads, for the compiled model and before plan_choose(). */
+/* Sets plan->threads. Call it after the model is compiled and before plan_choose(). */
 void threads_choose(struct plan *);
 /* The partitions of a task's main search; 0: it is sequential. Calls plan_begin(). */
 uint32_t threads_partitions(struct plan *, const struct plan_task *);

@@ -1,7 +1,8 @@
-/* visitor.c - what is noted of each marking of a net.
+/* visitor.c - observes each marking of a net, to count its tokens and to answer queries.
  *
- * A sequential search writes into the survey and the queries. A partition, or a run of a swarm,
- * writes into a block: a struct net_most, and then a copy of the queries' findings.
+ * A sequential search updates the survey and the queries directly. A partition, or a run of a
+ * swarm, updates a private block that is merged later: the maximal token counts, followed by a
+ * copy of the queries' findings.
  */
 #include "driver/visitor.h"
 
@@ -21,7 +22,7 @@ static const uint8_t *marking_of(const struct visitor *v, const uint8_t *state) 
   return v->is_of_product ? ts_product_system(state) : state;
 }
 
-/* Of a product the event may be one of the claim alone. */
+/* In a product, the event may move only the claim, so the whole marking is surveyed. */
 static bool visit(void *visitor, const struct search_visited *visited) {
   const struct visitor *v = visitor;
   if (v->is_of_product || visited->from == STORE_NONE)

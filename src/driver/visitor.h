@@ -1,5 +1,4 @@
-/* visitor.h - what is noted of each marking of a net: its tokens, and the answers to queries.
- */
+/* visitor.h - observes each marking of a net, to count its tokens and to answer queries. */
 #ifndef CAIRN_DRIVER_VISITOR_H
 #define CAIRN_DRIVER_VISITOR_H
 
@@ -14,7 +13,8 @@ struct visitor {
   struct search_summary summary;
 };
 
-/* Makes it the visitor of a search, sequential or parallel. The first three members are set. */
+/* Installs the visitor in a sequential or parallel search. The caller must have set the first
+ * three members. */
 void visitor_attach(struct visitor *, struct search_options *);
 /* True if one block of its summary answers every query. */
 bool visitor_has_enough(const struct visitor *, const void *block);

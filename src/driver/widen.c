@@ -1,17 +1,18 @@
-/* widen.c - places of nets that outgrow their counters. See widen.h.
+/* widen.c - handles places of a net that overflow their counters. See widen.h.
  *
  * A net with several unbounded places can fill the memory before any counter overflows. So a
- * short look for a proof comes first, and if nothing else is asked, ends the search early.
+ * short attempt to prove unboundedness comes first. If it succeeds and nothing else is
+ * requested, the search ends early.
  */
 #include "driver/widen.h"
 
 #include "net/pump.h"
 
 enum {
-  FIRST_WORK = 1 << 14, /* of the look before a search */
-  LEAST_WORK = 1 << 20, /* of the one after it, */
-  WORK_FACTOR = 8,      /* beside this multiple of the search's own */
-  FEW_STATES = 1000     /* of a search whose verdict is known */
+  FIRST_WORK = 1 << 14, /* for the proof attempt before a search */
+  LEAST_WORK = 1 << 20, /* for the attempt after it, */
+  WORK_FACTOR = 8,      /* plus this multiple of the search's work */
+  FEW_STATES = 1000     /* state limit of a search whose verdict is known */
 };
 
 static const struct net_model *may_overflow(const struct attempt *a) {
@@ -27,7 +28,8 @@ static bool has_overflowed(const struct attempt *a) {
           (a->result.has_failed_event && a->search.keep_going));
 }
 
-/* True if the user waits neither for another error nor for the figures of a partial search. */
+/* True if the command asks neither for other errors nor for the statistics of a bounded
+ * search. */
 static bool asks_no_more(const struct attempt *a) {
   const struct option_value *v = a->plan->o->value;
   const struct search_options *s = &a->search;
@@ -38,7 +40,8 @@ static bool asks_no_more(const struct attempt *a) {
          s->parallel.ranks == NULL;
 }
 
-/* The trail is one of the net alone, also if a claim ran beside it. */
+/* Makes the proof the attempt's error. Its trail is a run of the net alone, even if a claim was
+ * checked. */
 static void report(struct attempt *a, const struct pump *pump) {
   struct search_result *r = &a->result;
   budget_free(r->budget, BUDGET_OTHER, r->error.trail.event, r->trail_bytes);
@@ -98,7 +101,7 @@ bool widen_counters(const struct attempt *a, double deadline, uint32_t *chosen) 
   if (may_overflow(a) == NULL || !has_overflowed(a) || bits > 32 || is_unbounded(a, deadline))
     return false;
   *chosen = bits > *chosen ? bits : *chosen;
-  if (pilot->stage != PILOT_NONE) { /* its observations are of the old layout */
+  if (pilot->stage != PILOT_NONE) { /* its observations refer to the old layout */
     pilot_close(pilot);
     pilot->stage = PILOT_DUE;
   }

@@ -1,16 +1,17 @@
-/* widen.h - places of nets that outgrow their counters: unbounded, or in need of more bits.
+/* widen.h - handles places of a net that overflow their counters: proves them unbounded, or
+ * gives them more bits.
  *
- * Nothing of this happens with --token-bits, or for other models.
+ * This applies only to nets, and not with --token-bits.
  */
 #ifndef CAIRN_DRIVER_WIDEN_H
 #define CAIRN_DRIVER_WIDEN_H
 
 #include "driver/attempt.h"
 
-/* attempt_search(). If that ends at an overflow or for lack of memory, and a firing sequence
- * proves a place unbounded, this becomes the error of the result. */
+/* Calls attempt_search(). If that ends at an overflow or runs out of memory, and a firing
+ * sequence proves a place unbounded, that proof becomes the result's error. */
 bool widen_search(struct attempt *, bool is_tentative, double deadline);
-/* True if the search has to start again with wider counters, whose bits are then in *chosen. */
+/* True if the search must restart with wider counters; *chosen is then their width in bits. */
 bool widen_counters(const struct attempt *, double deadline, uint32_t *chosen);
 
 #endif
