@@ -1,11 +1,12 @@
-/* applicable.c - options that have no effect on a language or a model. See applicable.h. */
+/* applicable.c - detects options that have no effect on a language or a model. See
+ * applicable.h. */
 #include "driver/load/applicable.h"
 
 #include "ir/embedded.h"
 
-/* What a language may have no use for: an option, or some of its values (a bit for each). A
- * mild one, which scripts give for models of all languages, is pointed out; others are refused.
- */
+/* Options, or some of their values (one bit each), that need a feature of the language. Without
+ * the feature an option is refused. Those that scripts give for models of every language only
+ * cause a warning. */
 static const struct {
   enum option option;
   uint64_t values; /* 0: all */
@@ -39,8 +40,8 @@ bool applicable_is_ignored(const struct loaded *l, enum option option) {
   return false;
 }
 
-/* C text may do what no fact says. Those that --reduce auto has chosen are left out silently.
- */
+/* The analyses behind the reductions cannot see what embedded C does, so the reductions are
+ * switched off: silently, if --reduce auto chose them. */
 static void heed_embedded(struct loaded *l) {
   if (l->model == NULL)
     return;
@@ -64,7 +65,7 @@ static void heed_embedded(struct loaded *l) {
   l->reductions = l->checked = 0;
 }
 
-/* Why ir_control() finds nothing that may be left out, or NULL. */
+/* Why ir_control() provides no facts for partial order reduction, or NULL. */
 static const char *why_uncontrolled(const struct ir_model *m) {
   return m->synchronous     ? "all its processes move at once"
          : m->uses_priority ? "it uses process priorities"
@@ -88,7 +89,7 @@ static void heed_control(const struct loaded *l) {
     fprintf(l->o->messages, "warning: --reduce por has no effect in this model: %s\n", why);
 }
 
-/* What the memory was like with which a state was met first is in no file. */
+/* Why the model's embedded C rules out the requested checkpoint, or NULL. */
 static const char *why_unsaved(const struct loaded *l) {
   const struct ir_embedded *c = l->model == NULL ? NULL : l->model->embedded;
   const bool saves = l->o->value[OPTION_CHECKPOINT].given || l->o->value[OPTION_RESUME].given;

@@ -1,8 +1,8 @@
-/* applicable.h - options that have no effect on a language or a model.
+/* applicable.h - detects options that have no effect on a language or a model.
  *
- * Each step of the loader learns more about the model. These functions warn about the options
- * that it rules out, and switch off the reductions among them. Those that return a sentence
- * refuse the command; NULL accepts it.
+ * Each step of the loader learns more about the model: its language, its parsed form, its
+ * compiled code. These functions warn about the options that the step rules out, and switch off
+ * the reductions among them. A returned message refuses the command; NULL accepts it.
  */
 #ifndef CAIRN_DRIVER_LOAD_APPLICABLE_H
 #define CAIRN_DRIVER_LOAD_APPLICABLE_H

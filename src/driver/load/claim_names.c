@@ -1,4 +1,4 @@
-/* claim_names.c - see claim_names.h */
+/* claim_names.c - matches --claim against the model's claims. See claim_names.h. */
 #include "driver/load/claim_names.h"
 
 #include "ir/ir.h"
@@ -31,7 +31,7 @@ static bool has_claim(const struct ts_shape *shape, const char *name) {
   return false;
 }
 
-/* The names that there are, for whoever named another one. */
+/* The names of the model's claims, separated by commas, for an error message. */
 static const char *known_names(struct arena *arena, const struct ts_shape *shape) {
   const struct ts_notes *notes = ts_notes(shape);
   const char *names = "";

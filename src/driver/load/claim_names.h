@@ -1,4 +1,4 @@
-/* claim_names.h - whether the claims that a command line names are there. */
+/* claim_names.h - matches the names given with --claim against the model's claims. */
 #ifndef CAIRN_DRIVER_LOAD_CLAIM_NAMES_H
 #define CAIRN_DRIVER_LOAD_CLAIM_NAMES_H
 
@@ -7,15 +7,16 @@
 #include "base/arena.h"
 #include "ts/ts.h"
 
-/* NULL, or a sentence about a name that the model has not, with those that it has. */
+/* NULL if all names exist. Otherwise a message that names the unknown claim and lists the known
+ * ones. */
 const char *claim_names_unknown(struct arena *, const struct ts_shape *,
                                 const struct options *);
 
 /* Whether --claim selects the claim, by its name or its alias. */
 bool claim_names_given(const struct options *, const struct claim *);
 
-/* True if the model's text has a claim of this name, chosen or not. */
 struct ir_model;
+/* True if the model's source has a claim of this name, selected or not. */
 bool claim_names_has(const struct ir_model *, const char *name);
 
 #endif

@@ -18,7 +18,7 @@ struct headers {
   } found;
 };
 
-/* Reads the file of this name from the folder of another one. False: it is not there. */
+/* Adds the named file from the directory of `other`. False if there is no such file. */
 static bool add_beside(struct headers *h, const struct source *other, const char *name,
                        int length) {
   const char *slash = strrchr(other->name, '/'), *why = NULL;

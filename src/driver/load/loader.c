@@ -1,7 +1,7 @@
-/* loader.c - from a file name to a model that can run.
+/* loader.c - turns a file name into a runnable model.
  *
- * Running out of memory or time in the language wing jumps back to the step that is
- * under way and ends it with status 3; mistakes in the model end with status 2.
+ * If the front end runs out of memory or time, it jumps back to the current step, which fails
+ * with status 3. Errors in the model fail with status 2.
  */
 #include "driver/load/loader.h"
 
@@ -59,7 +59,8 @@ bool loaded_fail(struct loaded *l, int status, const char *format, ...) {
   return false;
 }
 
-/* Seconds for which a phase is never cut, so that a small model always reaches its search. */
+/* A phase is never cut short within this many seconds, so that a small model always reaches its
+ * search. */
 #define LOADED_GRACE 0.5
 
 static bool fail_cut(struct loaded *l) {
@@ -67,15 +68,16 @@ static bool fail_cut(struct loaded *l) {
                      clock_stop_requested() ? "interrupted" : "the time limit was reached");
 }
 
-/* The place to jump to ends with the step, and so does the guard. */
+/* The step's jump buffer is about to go out of scope, so the arena's guard is removed. */
 bool loaded_spent(struct loaded *l) {
   if (l->arena != NULL)
     arena_guard(l->arena, NULL);
   return phase_end() ? fail_cut(l) : loaded_fail(l, 3, LOADED_SPENT);
 }
 
-/* More than there is would end in a kill by the system instead of a verdict. What is free
- * may change; what the machine has does not. */
+/* Checks --memory, since exceeding the machine's memory gets the process killed without a
+ * verdict. More than the total is an error. More than is free only causes a warning, because
+ * that may change. */
 static bool is_there(struct loaded *l, uint64_t wanted) {
   uint64_t available = machine_free_memory(""), all = machine_total_memory("");
   if (wanted > all)
@@ -87,12 +89,12 @@ static bool is_there(struct loaded *l, uint64_t wanted) {
   return true;
 }
 
-/* The room beside the program that compiling and searching a small Promela model takes. */
+/* The memory, besides the program's own, needed to compile and search a small Promela model. */
 #define LOADED_LEAST  ((uint64_t)1 << 20)
-/* The room in a budget that is raised. */
+/* The memory, besides the program's own, in a budget that had to be raised. */
 #define LOADED_RAISED ((uint64_t)2 << 20)
 
-/* A budget that leaves no room for a model is raised. NULL: out of memory. */
+/* Raises a budget that is too small for any model. NULL if memory ran out. */
 static struct budget *open_budget(const struct options *o) {
   struct budget *budget = budget_open(o->value[OPTION_MEMORY].number);
   if (budget == NULL || !o->value[OPTION_MEMORY].given ||
@@ -143,7 +145,8 @@ void loaded_read_how(struct loaded *l, const struct options *o) {
   l->how.no_remarks = (v[OPTION_WARN].number & OPTIONS_WARN_NO_SPIN) != 0;
 }
 
-/* source_read() prefers what an outer arena holds to the file of that name. */
+/* Registers the in-memory files of the options. source_read() prefers a source in an outer
+ * arena to the file of the same name. */
 static void stand_in_for_files(struct loaded *l) {
   for (uint32_t i = 0; i < l->o->n_files; i++) {
     const struct given_file *file = &l->o->file[i];
@@ -214,7 +217,7 @@ static bool read_source(struct loaded *l) {
                      known);
 }
 
-/* Of a language that makes its models run itself. */
+/* Opens a model whose language builds the transition system itself. */
 static bool open_all(struct loaded *l, const char *const *invariant, uint32_t n) {
   uint32_t all = n + l->n_measures;
   struct language_question *question = ARENA_ARRAY(l->arena, all, struct language_question);
@@ -243,8 +246,7 @@ bool loaded_open_again(struct loaded *l, const char *const *invariant, uint32_t 
   return fine;
 }
 
-/* A model is not the same when a text that it includes has changed. These were read after it.
- */
+/* Adds the included files, which are the sources read after the model, to its hash. */
 static uint64_t hash_included(const struct loaded *l, uint64_t hash) {
   const struct source *source = *arena_sources(l->arena);
   for (; source != NULL && source != l->source; source = source->earlier)
@@ -252,7 +254,7 @@ static uint64_t hash_included(const struct loaded *l, uint64_t hash) {
   return hash;
 }
 
-/* Formulas, and claims that are files. */
+/* Adds the formulas of --ltl, and the automaton files that --claim names. */
 static bool add_claims(struct loaded *l) {
   const char *why = NULL;
   for (uint32_t i = 0; i < l->how.n_formulas; i++) {
@@ -282,7 +284,7 @@ static bool add_claims(struct loaded *l) {
 static bool parse_all(struct loaded *l, const char *const *invariant, uint32_t n) {
   if (!loaded_is_compiled(l))
     return open_all(l, invariant, n);
-  if (n > 0) { /* else a trail may have said what it asks */
+  if (n > 0) { /* otherwise keep those that a trail may have set */
     l->how.asked = invariant;
     l->how.n_asked = n;
   }
@@ -447,7 +449,7 @@ void loaded_close(struct loaded *l) {
     budget_close(l->budget);
 }
 
-/* Bounds and proper completion of nets are invariants, so that trails have them. */
+/* The bounds and proper completion of a net become invariants, so that trails record them. */
 const char *const *loaded_invariants(struct loaded *l, const struct options *o, uint32_t *n) {
   uint32_t given = 0;
   const char **text = texts(l, o, OPTION_INVARIANT, &given);

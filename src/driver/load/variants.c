@@ -1,4 +1,4 @@
-/* variants.c - one model, compiled in several ways at the same time. See variants.h. */
+/* variants.c - a reference-counted list of compiled versions of one model. See variants.h. */
 #include "driver/load/variants.h"
 
 #include <string.h>

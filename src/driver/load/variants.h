@@ -1,4 +1,4 @@
-/* variants.h - one model, compiled in several ways at the same time.
+/* variants.h - several compiled versions of one model that exist at the same time.
  *
  * Searches differ in their reductions, a counterexample is shown without dead variable
  * reduction, and a search may need more process slots. A variant never changes once it is
@@ -12,13 +12,13 @@
 struct variant_key {
   uint32_t reductions; /* enum ir_reduction */
   uint32_t control;    /* 1: with the facts for partial order reduction */
-  uint32_t places;     /* process slots */
+  uint32_t places;     /* process slots; for a net, bits per counter (0: as loaded) */
 };
 
 struct variant {
   struct variant *next;
   struct variant_key key;
-  const struct observed *assumed; /* by a pilot, or NULL */
+  const struct observed *assumed; /* a pilot's observations, or NULL */
   struct loaded *loaded;          /* the original, or `copy` */
   struct loaded copy;
   uint32_t users;
@@ -27,7 +27,7 @@ struct variant {
 
 struct variants {
   struct variant first; /* the model as it was loaded */
-  bool has_answer; /* set while a variant is taken for a result that no deadline may lose */
+  bool has_answer;      /* set while compiling for a result that is already known */
   double parse_seconds, compile_seconds;
   int status; /* after a failure, as in struct loaded */
   char why[600];
@@ -35,12 +35,13 @@ struct variants {
 
 /* The model must be compiled. */
 void variants_open(struct variants *, struct loaded *);
-/* The variant with this key, compiled now if need be, with one more user. NULL after a failure,
- * which is not printed. A model that its language runs itself has only one variant. */
+/* Returns the variant with this key, compiling it if necessary, and adds a user to it. NULL
+ * after a failure, which is not printed. A model that is neither compiled nor a net has only
+ * one variant. */
 struct variant *variants_take(struct variants *, struct variant_key, const struct observed *);
 /* NULL is allowed. */
 void variants_release(struct variants *, struct variant *);
-/* No further search will use it. It is closed when it has no users. */
+/* Declares that no further search will use the variant. It is closed once it has no users. */
 void variants_retire(struct variants *, struct variant *);
 void variants_close(struct variants *);
 
