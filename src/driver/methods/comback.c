@@ -1,6 +1,7 @@
-/* comback.c - how a store rebuilds states, as the command line says it.
+/* comback.c - parses the settings that control how a store reconstructs states.
  *
- * "comback:cache=1000+anchors=8+shorten": words in any order, some with a number.
+ * In "comback:cache=1000+anchors=8+shorten", the words may come in any order, and some take a
+ * number.
  */
 #include "driver/methods/comback.h"
 
@@ -51,8 +52,8 @@ static void set(struct search_store_options *store, int word, uint32_t number) {
   }
 }
 
-/* Sets what the word that `n` characters are says, number and all, and which it is; WORDS:
- * none. */
+/* Parses and applies the word in the first `n` characters, including its number. Returns its
+ * index, or WORDS if it is invalid. */
 static int read_word(const char *text, size_t n, struct search_store_options *store) {
   size_t length = strcspn(text, "=+");
   length = length < n ? length : n;

@@ -1,4 +1,4 @@
-/* comback.h - the words after `--store comback:`. */
+/* comback.h - parses the settings after `--store comback:`. */
 #ifndef CAIRN_DRIVER_METHODS_COMBACK_H
 #define CAIRN_DRIVER_METHODS_COMBACK_H
 
@@ -6,8 +6,8 @@
 
 #include "search/search.h"
 
-/* Reads "NAME:WORD+WORD=N" into the options of a store of this kind; a sentence that says what
- * is wrong, or NULL. A text without words, or with a number, is left alone. */
+/* Parses "NAME:WORD+WORD=N" into the store's options. Returns an error message, or NULL. Text
+ * with nothing or a number after the colon is ignored. */
 const char *rebuilding_read(struct arena *, const char *text, struct search_store_options *);
 
 #endif

@@ -1,7 +1,7 @@
-/* methods.c - orders, stores and ways of forgetting, as the command line names them.
+/* methods.c - parses the options that select the search order, store and forgetting method.
  *
- * Here only the form of each option is judged; what goes together is judged by the rules of
- * search/rules.h, once all are read.
+ * Only the syntax of each option is checked here. Once all are read, the rules of
+ * search/rules.h check their combination.
  */
 #include "driver/methods/methods.h"
 
@@ -18,7 +18,8 @@
 
 #define MEASURES (sizeof((struct loaded *)0)->measure / sizeof(char *))
 
-/* A number that ends at one of these characters or at the end; false: there is none. */
+/* Parses a number that ends at one of `ends` or at the end of the text, and advances *text.
+ * False if there is none. */
 static bool number(const char **text, const char *ends, uint64_t *value) {
   char *end;
   if (**text < '0' || **text > '9')
@@ -53,7 +54,7 @@ static const char *read_store(struct loaded *l, const struct options *o,
   if (why != NULL)
     return why;
   l->how.backward |= (search->store.rebuild.variants & STORE_BACKWARD) != 0;
-  /* Without a budget given, most of the machine is no good size for a table. */
+  /* The default budget is most of the machine's memory, which is too much for a table. */
   if (search->store.kind->sized && search->store.size == 0 && !o->value[OPTION_MEMORY].given)
     search->store.size = few < limit / 4 ? few : limit / 4;
   return NULL;
@@ -86,7 +87,7 @@ static const char *read_order(struct methods *m, struct loaded *l, const char *t
       return arena_printf(l->arena,
                           "--order %.60s: write %s:%s, with numbers for the capital letters",
                           text, kind->name, kind->argument);
-  /* There are not as many levels or states; and sums must not overflow. */
+  /* No search has more levels or states than this, and sums must not overflow. */
   for (uint32_t i = 0; i < kind->n_parameters; i++)
     if (search->order.parameter[i] > UINT32_MAX)
       search->order.parameter[i] = UINT32_MAX;
@@ -102,7 +103,7 @@ static const char *strategy_in(const char *after_name, const struct frontier_kin
   return given ? after_name + 1 : order->strategy != NULL ? order->strategy : STRATEGY_DEFAULT;
 }
 
-/* Moves over a word that ends at a comma or at the end. */
+/* Consumes `word` if it comes next and is followed by a comma or the end. */
 static bool take_word(const char **rest, const char *word) {
   const size_t n = strlen(word);
   const bool is_there = strncmp(*rest, word, n) == 0 && strcspn(*rest + n, ",") == 0;
@@ -110,7 +111,8 @@ static bool take_word(const char **rest, const char *word) {
   return is_there;
 }
 
-/* What follows a method: how many states are kept, and the scheme of a parallel cache. */
+/* Parses the settings after a method: the number of states to keep, and the scheme of a
+ * parallel cache. */
 static const char *read_size(const char *rest, struct search_options *search) {
   const bool is_cache = search->forget.kind == forget_by_name("cache");
   while (*rest != '\0') {
@@ -131,7 +133,7 @@ static const char *read_size(const char *rest, struct search_options *search) {
   return NULL;
 }
 
-/* ":pilot[=N]", which *rest is moved over. */
+/* Parses ":pilot[=N]" and advances *rest. */
 static bool read_pilot(struct pilot *pilot, const char **rest) {
   static const char word[] = ":pilot";
   if (strncmp(*rest, word, strlen(word)) != 0)
@@ -144,7 +146,8 @@ static bool read_pilot(struct pilot *pilot, const char **rest) {
   return number(rest, ",", &pilot->states) && pilot->states > 0;
 }
 
-/* "NAME[:N][,size=N]" of ways that forget what is not reached again. */
+/* Parses "NAME[:N][,size=N]" for methods that forget only states that cannot be reached
+ * again. */
 static const char *read_forget_once(struct methods *m, struct loaded *l, const char *text,
                                     const char *rest, struct search_options *search) {
   const struct forget_kind *kind = search->forget.kind;
@@ -196,7 +199,7 @@ static const char *read_forget(struct methods *m, struct loaded *l, const char *
   return read_size(rest, search);
 }
 
-/* Cuts at commas outside of brackets. */
+/* Parses "auto[:LEVEL]", or a list of expressions split at commas outside brackets. */
 static const char *read_progress(struct methods *m, struct loaded *l, const char *text,
                                  struct search_options *search) {
   uint32_t depth = 0, which;
@@ -224,7 +227,7 @@ static const char *read_progress(struct methods *m, struct loaded *l, const char
   }
 }
 
-/* Whether a search that goes backward is likely to list predecessors, not only count them. */
+/* True if a search that uses predecessors is likely to list them, not only count them. */
 static bool lists_often(const struct options *o, const struct search_options *search) {
   return search->forget.cache_size > 0 || o->value[OPTION_MEMORY].given ||
          (search->order.kind->traits & FRONTIER_COUNTED) ||
@@ -247,7 +250,7 @@ bool methods_need_components(const struct options *o) {
          options_gives(o, OPTION_QUERIES, "Liveness");
 }
 
-/* What the rules look at beside the options of the search. */
+/* The RULES_ flags for what the command requests besides the search options. */
 static unsigned asked(const struct options *o) {
   const unsigned runs = RULES_RUNS | (methods_threads(o) > 0 ? RULES_SWARM : 0u);
   const unsigned check = options_checks(o, OPTIONS_POR) ? RULES_CHECKS_POR : RULES_CHECKED;

@@ -1,4 +1,4 @@
-/* pilot.c - a search that observes, and one that assumes and tests. See pilot.h. */
+/* pilot.c - runs the pilot search, then the search that tests its observations. See pilot.h. */
 #include "driver/methods/pilot.h"
 
 #include "search/forget/first.h"
@@ -18,7 +18,7 @@ static bool observe(void *visitor, const struct search_visited *visited) {
 
 struct confirming {
   struct pilot *pilot;
-  const struct search_options *asked; /* whose visitor sees the states, too */
+  const struct search_options *asked; /* the caller's; its visitor is called too */
 };
 
 static bool confirm(void *visitor, const struct search_visited *visited) {
@@ -33,7 +33,7 @@ static void run_pilot(struct pilot *p, const struct ts *ts,
                       const struct search_options *options, struct budget *budget,
                       struct search_result *result) {
   struct search_options first = first_options(options);
-  p->stage = PILOT_REFUTED; /* until there is a state */
+  p->stage = PILOT_REFUTED; /* until the first state is observed */
   p->observed = observed_open(ts->shape, budget);
   if (p->observed == NULL) {
     *result = (struct search_result){.budget = budget};
@@ -74,7 +74,7 @@ bool pilot_search(struct pilot *p, const struct ts *ts, const struct search_opti
   else
     search_run(ts, options, budget, result);
   if (result->limit == SEARCH_PLACES && stage != PILOT_NONE)
-    p->stage = PILOT_DUE; /* there will be other slots */
+    p->stage = PILOT_DUE; /* the state layout will change */
   if (p->stage != PILOT_ASSUMED)
     pilot_close(p);
   if (stage != PILOT_NONE) {

@@ -1,4 +1,4 @@
-/* reductions.c - reductions and the order of actions, as the command line names them. */
+/* reductions.c - parses --reduce and --action-order, and makes the choices of --reduce auto. */
 #include "driver/methods/reductions.h"
 
 #include "options/method_names.h"
@@ -15,7 +15,7 @@
 #define NAME_MERGE "merge"
 #define NAME_DEAD  "dead"
 
-/* Fewer states, and it costs little where it brings nothing. */
+/* Partial order reduction saves states, and costs little where it has no effect. */
 const struct reduction_kind *reducing_automatic(void) {
   uint32_t i = 0;
   while (reduction_kinds[i] != NULL && !(reduction_kinds[i]->traits & REDUCTION_CHOOSES))
@@ -34,7 +34,7 @@ static const struct reduction_kind *by_name(const char *name, size_t length) {
   return NULL;
 }
 
-/* "always", or the name of the one grade that is always tried. */
+/* Parses "always", or the name of the one strategy that is always tried. */
 static bool read_grades(const char *text, const char *end, struct search_reduce_options *r) {
   const size_t length = (size_t)(end - text);
   for (uint32_t g = 0; g < SEARCH_GRADES; g++)
@@ -44,7 +44,7 @@ static bool read_grades(const char *text, const char *end, struct search_reduce_
   return r->always;
 }
 
-/* The ":N", the grades and ":force" of a word that ends at `end`. */
+/* Parses the ":N", strategy or ":force" of a word that ends at `end`. */
 static bool read_rest(const struct reduction_kind *kind, const char *text, const char *end,
                       struct search_reduce_options *r) {
   char *after;
@@ -59,13 +59,13 @@ static bool read_rest(const struct reduction_kind *kind, const char *text, const
     return true;
   bool forced = is_word(text, (size_t)(end - text), ":force");
   if (forced && r->beside != NULL && kind == r->kind)
-    return false; /* it is for the other one */
+    return false; /* :force belongs to the other reduction */
   r->forced |= forced;
   return forced || text == end;
 }
 
-/* Sets it, or, if there is one already, one of them beside the other. If neither can be: the
- * one whose place it would need. */
+/* Adds a reduction. Two can be combined if exactly one is partial order reduction. Returns the
+ * reduction that conflicts with this one, or NULL. */
 static const struct reduction_kind *add_kind(const struct reduction_kind *kind,
                                              struct search_reduce_options *r) {
   bool chooses = (kind->traits & REDUCTION_CHOOSES) != 0;
@@ -83,7 +83,7 @@ static const struct reduction_kind *add_kind(const struct reduction_kind *kind,
   return NULL;
 }
 
-/* A reduction, NAME[:N][:force] or NAME:GRADES, which ends at `end`. */
+/* Parses a reduction, NAME[:N][:force] or NAME:STRATEGY, which ends at `end`. */
 static const char *read_kind(struct loaded *l, const char *word, const char *end,
                              struct search_options *search) {
   size_t length = (size_t)(end - word), name = strcspn(word, ":,");
@@ -141,7 +141,7 @@ static const char *read_word(struct loaded *l, const char *word, const char *end
   return NULL;
 }
 
-/* Whether the word is one of the list, and not the only one. */
+/* True if the list contains this word and at least one more. */
 static bool has_beside(const char *list, const char *word) {
   size_t n = strlen(word);
   for (const char *at = list; at != NULL; at = strchr(at, ',')) {
@@ -186,7 +186,7 @@ const char *reducing_read(const struct options *o, struct loaded *l,
   search->reduce.always |= checks_por;
   if (search->reduce.automatic && o->value[OPTION_QUERIES].given)
     search->reduce.kind = NULL;
-  /* Until the model is loaded: any order but that of the model. */
+  /* Until the model is loaded, a placeholder shows the rules that actions are reordered. */
   static const uint32_t unknown;
   if (strcmp(o->value[OPTION_ACTION_ORDER].text, "model") != 0)
     search->reduce.action_rank = &unknown;
@@ -203,7 +203,8 @@ void reducing_choose_kind(struct search_options *search, const struct rules_case
     reduce->kind = NULL;
 }
 
-/* The same of what is done to the model before the search. */
+/* Enables a reduction of the model (enum ir_reduction), unless it would break a further
+ * rule. */
 static void choose_of_model(struct loaded *l, struct rules_case *judged, unsigned reduction,
                             unsigned asked) {
   const rules_set before = rules_all_broken(judged);
@@ -219,7 +220,7 @@ void reducing_choose(struct loaded *l, struct search_options *search,
                      struct rules_case *judged) {
   const bool merges = (l->reductions & IR_MERGE) != 0;
   reducing_choose_kind(search, judged, search->reduce.kind);
-  if (!l->how.backward) /* a chain of steps takes more to undo than one step */
+  if (!l->how.backward) /* predecessors of merged steps cost more to compute */
     choose_of_model(l, judged, IR_MERGE, RULES_MERGED);
   choose_of_model(l, judged, IR_DEAD, 0);
   l->merges_unless_counted = !merges && (l->reductions & IR_MERGE);
@@ -229,7 +230,7 @@ void reducing_choose(struct loaded *l, struct search_options *search,
   search->forget.chain = chains || (rules_all_broken(judged) & ~before) == 0;
 }
 
-/* Every order is as likely as any other (Fisher and Yates). */
+/* The Fisher-Yates shuffle. */
 static void shuffle(uint32_t *rank, uint32_t n, uint64_t seed) {
   for (uint32_t i = n; i > 1; i--) {
     uint32_t k = (uint32_t)(((bits_next_random(&seed) >> 32) * i) >> 32), kept = rank[i - 1];

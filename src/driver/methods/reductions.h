@@ -1,4 +1,4 @@
-/* reductions.h - reductions and the order of actions, as the command line names them. */
+/* reductions.h - parses --reduce and --action-order, and makes the choices of --reduce auto. */
 #ifndef CAIRN_DRIVER_METHODS_REDUCTIONS_H
 #define CAIRN_DRIVER_METHODS_REDUCTIONS_H
 
@@ -6,21 +6,22 @@
 
 #include "search/rules.h"
 
-/* Reads --reduce, and whether there is an order of actions. NULL, or a sentence (in the arena)
- * about what is wrong. *text: all that --reduce names, or as it was. */
+/* Reads --reduce, and records whether actions are reordered. Returns an error message in the
+ * arena, or NULL. All values of --reduce are appended to *text. */
 const char *reducing_read(const struct options *, struct loaded *, struct search_options *,
                           const char **text);
 
-/* The reduction of events that --reduce auto takes. */
+/* The partial order reduction that --reduce auto uses. */
 const struct reduction_kind *reducing_automatic(void);
-/* Of --reduce auto, before the model is loaded: what else there is to make it smaller, as far
- * as no rule is broken by it. `judged` is what is asked otherwise, and gets what was chosen. */
+/* For --reduce auto, before the model is loaded: enables every reduction that breaks no further
+ * rule. `judged` describes the rest of the request, and is updated with the choices. */
 void reducing_choose(struct loaded *, struct search_options *, struct rules_case *judged);
-/* Sets the reduction of the case to this one, or to none where a rule would be broken by it. */
+/* Selects this reduction, or none if it would break a further rule. */
 void reducing_choose_kind(struct search_options *, const struct rules_case *,
                           const struct reduction_kind *);
 
-/* Once the model is loaded: --action-order. The same; the ranks are in the arena. */
+/* Applies --action-order to the loaded model. Returns an error message, or NULL. The ranks of
+ * the actions are allocated in the arena. */
 const char *reducing_order(const struct options *, struct loaded *, const struct ts *,
                            struct search_options *);
 
