@@ -21,7 +21,7 @@ static const struct report {
     {OPTION_JSON, &outfile_json, outcome_write_json, "the JSON file cannot be written"},
     {OPTION_JUNIT, &outfile_junit, junit_write, "the JUnit file cannot be written"}};
 
-/* A file that cannot be written should not be found out after hours. */
+/* Detects an unwritable file now, not after hours of searching. */
 static bool probe(const struct report *report, const struct options *o,
                   struct outcome *outcome) {
   const char *path = o->value[report->option].text;
@@ -49,8 +49,8 @@ bool outputs_probe(const struct options *o, struct outcome *outcome) {
   return probe(&reports[0], o, outcome) && probe(&reports[1], o, outcome);
 }
 
-/* Of two targets, or a target and the file that the search goes on from. A checkpoint may go
- * over the one before. */
+/* True, with a message in `why`, if two targets, or a target and the resumed file, are the same
+ * file. A checkpoint may replace the resumed one. */
 static bool clashes(const struct target *target, uint32_t n, const char *resume, char *why) {
   for (uint32_t i = 0; i < n; i++) {
     const char *path = target[i].path, *name = options_entry(target[i].option)->name;
@@ -71,8 +71,9 @@ static bool clashes(const struct target *target, uint32_t n, const char *resume,
   return false;
 }
 
-/* What the model read is known now: no file of it is written, nor any other of the user's.
- * Where he did not say where a counterexample goes, that is a warning when there is one. */
+/* All input files are known by now. Neither they nor other files of the user's may be
+ * overwritten. The default trail file is checked only when there is a counterexample, and then
+ * causes a warning. */
 const char *outputs_refusal(const struct loaded *l, const char *checkpoint) {
   const struct options *o = l->o;
   const struct target target[] = {
@@ -87,7 +88,7 @@ const char *outputs_refusal(const struct loaded *l, const char *checkpoint) {
   return refused ? arena_text(l->arena, why, strlen(why)) : NULL;
 }
 
-/* Whether the trail may be written; if not, that is said. */
+/* True if the trail may be written; otherwise warns. */
 static bool may_write_trail(const struct loaded *l, const struct rerun *rerun) {
   const struct options *o = l->o;
   const bool is_given = o->value[OPTION_TRAIL].given && *rerun->suffix == '\0';
@@ -107,13 +108,14 @@ static bool may_write_trail(const struct loaded *l, const struct rerun *rerun) {
   return !refused;
 }
 
-/* Whether what was written can be read again: not from /dev/null, or a pipe. */
+/* True if the file can be read back, unlike /dev/null or a pipe. */
 static bool is_kept(const char *path) {
   struct stat info;
   return stat(path, &info) == 0 && S_ISREG(info.st_mode);
 }
 
-/* Labels that are checked stop merging, and with --spin a claim counts as a process. */
+/* Records the label checks that a replay must know of: checked labels stop statement merging,
+ * and with --spin a claim counts as a process. */
 static void note_labels(const struct loaded *l, struct trailfile *trail) {
   const char *claim = trail->claim == NULL ? "" : trail->claim;
   trail->acceptance = l->how.acceptance && trail->merges && strcmp(claim, "acceptance") != 0;
@@ -166,7 +168,7 @@ void outputs_write_trail(const struct plan *plan, const struct loaded *l, struct
             rerun->trail_path, strerror(errno));
 }
 
-/* True unless the file could not be written, which is then said. */
+/* Writes the report if it was requested. False after a message. */
 static bool write_report(const struct report *report, const struct loaded *l,
                          const struct outcome *outcome) {
   const struct options *o = l->o;
@@ -174,21 +176,22 @@ static bool write_report(const struct report *report, const struct loaded *l,
   struct outfile out;
   if (path == NULL)
     return true;
-  /* A model with mistakes may not have been read to its end: --force does not count then. */
+  /* A rejected model may have included files that were never read, so --force is ignored. */
   const struct target target = {report->option, path, report->kind,
                                 o->value[OPTION_FORCE].given &&
                                     outcome->verdict != OUTCOME_REJECTED};
   char why[TARGET_SENTENCE], option[16];
   snprintf(option, sizeof option, "--%s", name);
   if (target_refused(&target, l->arena, why)) {
-    if (outcome->reason == NULL || strstr(outcome->reason, option) == NULL) /* not said yet */
+    /* not reported yet */
+    if (outcome->reason == NULL || strstr(outcome->reason, option) == NULL)
       fprintf(o->messages, "error: %s\n", why);
     return false;
   }
   bool fine = outfile_open(&out, path);
   if (fine) {
     report->write(outcome, out.file);
-    /* Standard output is flushed and looked at by main(). */
+    /* main() flushes and checks standard output. */
     fine = out.file == stdout || outfile_commit(&out);
   }
   if (!fine)

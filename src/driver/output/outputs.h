@@ -7,17 +7,19 @@
 
 #include "report/outcome.h"
 
-/* False, after a message, if the JSON or JUnit file could not be written. */
+/* Tests, before the search, that the JSON and JUnit files can be written. False after a
+ * message. */
 bool outputs_probe(const struct options *, struct outcome *);
 /* Once the model is parsed: why an output would overwrite another file, or NULL. */
 const char *outputs_refusal(const struct loaded *, const char *checkpoint);
-/* For a counterexample in this variant of the model. Sets outcome->trail_file, or warns. */
+/* Writes the trail of a counterexample in this variant of the model. Sets outcome->trail_file,
+ * or warns. */
 void outputs_write_trail(const struct plan *, const struct loaded *, struct rerun *,
                          struct outcome *);
 /* Writes the JSON and JUnit files that were asked for. False after a message. */
 bool outputs_write_reports(const struct loaded *, const struct outcome *);
 
-/* What a trail of this search says besides its run and fairness. */
+/* The contents of a trail file for this search, except for the error and the fairness. */
 struct trailfile outputs_trail(const struct plan *, const struct loaded *, const struct rerun *,
                                const struct outcome *);
 /* False, with errno set, if the file cannot be written. */

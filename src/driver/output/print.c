@@ -9,7 +9,7 @@
 /* Longer counterexamples are cut in the middle; `cairn trail` shows all of them. */
 #define CHECK_STEPS_HEAD 50u
 #define CHECK_STEPS_TAIL 100u
-/* After so many seconds the answer is looked for where the cursor is. */
+/* After a search of this many seconds, the verdict is repeated as the last line. */
 #define CHECK_LONG       1.0
 
 static void print_counterexample(const struct loaded *l, const struct outcome *outcome,
@@ -49,7 +49,7 @@ static void add_warning(const struct loaded *l, struct diag *diag, struct ts_pla
   diag_warning(diag, (struct span){source, at, at + 1}, "%s", text);
 }
 
-/* Of the values that an assignment cut the first one that was met stands for all. */
+/* Warns once per assignment that truncated a value, showing the first such value. */
 static void add_truncations(const struct loaded *l, const struct ts *ts,
                             const struct outcome *outcome, struct diag *diag) {
   const struct ts_shape *shape = outcome->shape;
@@ -69,7 +69,8 @@ static void add_truncations(const struct loaded *l, const struct ts *ts,
   }
 }
 
-/* Such a run has no stored successor, and nothing is wrong with that. */
+/* Warns of atomic sequences that may never end. Such a run has no stored successor, which is
+ * not an error. */
 static void add_endless(const struct loaded *l, const struct outcome *outcome,
                         struct diag *diag) {
   const struct ts_shape *shape = outcome->shape;
@@ -101,7 +102,6 @@ static void add_untracked(const struct variants *variants, struct diag *diag) {
     diag_warning(diag, (struct span){0}, "%s", text);
 }
 
-/* What the search noted at places of the model. */
 void print_warnings(const struct variants *variants, const struct loaded *searched,
                     const struct outcome *outcome) {
   const struct loaded *l = variants->first.loaded;
@@ -124,7 +124,6 @@ void print_warnings(const struct variants *variants, const struct loaded *search
   arena_guard(l->arena, NULL);
 }
 
-/* The answer. */
 static void print_verdict(const struct loaded *l, const struct outcome *outcome, FILE *out) {
   if (outcome->n_answers > 0)
     outcome_print_answers(outcome, out);
@@ -132,8 +131,8 @@ static void print_verdict(const struct loaded *l, const struct outcome *outcome,
     outcome_print_verdict(outcome, out, loaded_color(l->o, out));
 }
 
-/* The answer comes first, and where much is printed after it, or the user has waited for it,
- * once more as the last line. */
+/* The verdict comes first. It is repeated as the last line after long output or a long
+ * search. */
 void print_report(const struct loaded *l, const struct outcome *outcome,
                   const struct rerun *rerun, FILE *out) {
   const bool all = l->o->value[OPTION_STATS].given;

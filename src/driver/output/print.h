@@ -7,7 +7,7 @@
 
 #include "report/outcome.h"
 
-/* What the search of one variant noted at places in the model, as messages. */
+/* Prints the warnings that the search of one variant collected about the model's source. */
 void print_warnings(const struct variants *, const struct loaded *searched,
                     const struct outcome *);
 /* The verdict, the counterexample and the statistics. */

@@ -1,7 +1,8 @@
-/* rerun.c - where a counterexample is kept, and the commands that show it again or resume.
+/* rerun.c - names the trail file, and builds the commands that replay or resume a search.
  *
- * Without --trail the file is called after the model. Where a run of another model is there, or
- * of this one with other options, a number is added to the name, so that none is lost unseen.
+ * Without --trail, the file is named after the model. If that file holds a trail of another
+ * model, or of this one with other options, a number is added to the name, so that no trail is
+ * lost silently.
  */
 #include "driver/output/rerun.h"
 #include "options/shell_quote.h"
@@ -15,8 +16,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define AGAIN_MOST 1000u /* names that are tried */
-#define NAME_MOST  64u   /* bytes of a property's name in that of a file */
+#define AGAIN_MOST 1000u /* file names to try */
+#define NAME_MOST  64u   /* bytes of a property's name in a file name */
 
 /* The length of a path without the extension of its file. */
 static int stem_length(const char *path) {
@@ -31,7 +32,7 @@ const char *rerun_default_name(const struct loaded *l, const char *suffix) {
   return arena_printf(l->arena, "%.*s%s.trail", stem_length(base), base, suffix);
 }
 
-/* From number 2 on "bakery.3-2.trail". */
+/* The default file name. Numbers from 2 on are appended: "bakery.3-2.trail". */
 static const char *name_of(const struct rerun *r, uint32_t number) {
   return rerun_default_name(
       r->loaded,
@@ -45,7 +46,7 @@ void rerun_numbered(const struct rerun *r, const char *infix, long number, char 
            r->trail_path + stem);
 }
 
-/* Where the model is to come from once more: " < FILE" if standard input is a file. */
+/* Returns " < FILE" if the model was read from a file on standard input, else "". */
 static const char *input_again(const struct rerun *r) {
   char path[PATH_MAX], folder[PATH_MAX];
   struct stat info;

@@ -10,7 +10,7 @@
 struct rerun {
   const struct loaded *loaded;
   const char *trail_path, *trail_command;
-  const char *suffix;              /* that the property adds to the name of the trail file */
+  const char *suffix;              /* what the property adds to the trail's file name */
   const char *const *trail_option; /* "NAME=VALUE": those that change the model */
   uint32_t n_trail_options;
   const char *from_write, *from_resume; /* the commands that resume from these files, or NULL */
@@ -24,14 +24,14 @@ void rerun_numbered(const struct rerun *, const char *infix, long number, char *
                     size_t size);
 
 void rerun_prepare(struct rerun *, const struct loaded *, const struct checkpoint *);
-/* For a violation after the first: adds the name of the property (NULL: safety) to that of the
- * trail file, or its number if the name does not suit a file. False if --trail names a device
- * or a pipe, which takes only the first trail. */
+/* For a violation after the first, adds the property's name (NULL: safety) to the trail's file
+ * name, or its number if the name is unsuitable. False if --trail names a device or a pipe,
+ * which takes only the first trail. */
 bool rerun_name(struct rerun *, const char *property, uint32_t number);
 /* Picks another file name if the default one holds the trail of another model. */
 void rerun_choose(struct rerun *, const struct trailfile *);
 void rerun_print_trail(const struct rerun *, FILE *);
-/* After an interrupt or the time limit: says which command resumes from the checkpoint. */
+/* After an interrupt or the time limit, prints the command that resumes from the checkpoint. */
 void rerun_print_resume(const struct rerun *, const struct checkpoint *, enum search_limit);
 
 #endif

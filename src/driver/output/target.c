@@ -1,8 +1,8 @@
-/* target.c - whether a file may be written: no file of the user's may be lost.
+/* target.c - decides whether an output file may be written without destroying a user's file.
  *
- * A mistyped option must not cost a model. So a file that was read in this run is never
- * written, under whatever name, and an existing file is replaced only if it looks like one that
- * this program wrote, or is empty, or --force is given.
+ * A mistyped option must not destroy a model. So a file that was read in this run is never
+ * written, under any name. An existing file is replaced only if it is empty, or looks like one
+ * that Cairn wrote, or --force is given.
  */
 #include "driver/output/target.h"
 

@@ -1,4 +1,4 @@
-/* target.h - whether a file may be written: no file of the user's may be lost. */
+/* target.h - decides whether an output file may be written without destroying a user's file. */
 #ifndef CAIRN_DRIVER_OUTPUT_TARGET_H
 #define CAIRN_DRIVER_OUTPUT_TARGET_H
 
@@ -8,7 +8,7 @@
 #include "report/outfile.h"
 
 struct target {
-  enum option option; /* by which the user named it; OPTIONS: by none */
+  enum option option; /* the option that names it; OPTIONS: none */
   const char *path;
   const struct outfile_kind *kind; /* NULL: it may replace any file */
   bool force;
@@ -16,9 +16,9 @@ struct target {
 
 enum { TARGET_SENTENCE = 600 };
 
-/* Whether this file must not be written, and a sentence why (TARGET_SENTENCE bytes). What was
- * read into the arena is never written; what holds anything but this kind of file only by
- * force. */
+/* True, with a message in `why` (TARGET_MESSAGE_SIZE bytes), if the file must not be written. A
+ * file that was read into the arena is never written. A file of another kind is written only
+ * with `force`. */
 bool target_refused(const struct target *, struct arena *, char *why);
 
 #endif
