@@ -1,7 +1,7 @@
-/* flags.c - the flags of spin, of pan and of pan's compilation, in one table.
+/* flags.c - parses the flags of spin, of pan and of pan's compilation, from tables.
  *
- * Words before -run are spin's own. After it come pan's and the compiler's, as in Spin. The
- * first row that fits a word counts, and a word without a row is refused.
+ * Arguments before -run are spin's own. After it come pan's and the compiler's, as in Spin. The
+ * first matching row applies, and a flag without a row is refused.
  */
 #include "cli/spin/spin.h"
 
@@ -11,9 +11,9 @@
 
 enum form {
   ALONE,
-  NUMBER,       /* follows at once: -w24 */
+  NUMBER,       /* attached number: -w24 */
   MAYBE_NUMBER, /* -t or -t2 */
-  TEXT,         /* follows at once: -DN=3 */
+  TEXT,         /* attached text: -DN=3 */
   NEXT,         /* the next word: -N claim */
   MACRO,        /* -DNAME, with any value */
   MACRO_NUMBER  /* -DNAME=NUMBER */
@@ -23,7 +23,7 @@ struct flag {
   const char *name;
   enum form form;
   enum spin_setting setting;
-  const char *value; /* the flag's argument is appended; of a refused flag, what to do */
+  const char *value; /* prefix of the stored value; for a refused flag, advice */
 };
 
 static const char leave_out[] = "leave it out";
@@ -168,7 +168,8 @@ static bool is_number(const char *text) {
   return n > 0 && n < 19 && text[n] == '\0';
 }
 
-/* The argument within the word, "" if it has none; NULL: the row does not fit. */
+/* Returns the argument attached to the flag, "" if there is none, or NULL if the row does not
+ * match. */
 static const char *match(const struct flag *f, const char *word) {
   if (strncmp(word, f->name, strlen(f->name)) != 0)
     return NULL;
@@ -200,7 +201,7 @@ static void take(struct spin *s, const struct flag *f, const char *argument) {
     s->set[SPIN_ERRORS] = "0";
 }
 
-/* Reads the flag at **at, and moves on if it takes the next word. */
+/* Reads the flag at **at, and advances *at if it takes the next word. False after a message. */
 static bool read_flag(struct spin *s, char ***at) {
   const bool is_pan = spin_has(s, SPIN_RUN) || spin_has(s, SPIN_PAN);
   const struct flag *f = is_pan ? of_pan : of_spin;

@@ -1,9 +1,9 @@
-/* formula.c - the formula of -f and -F, rewritten so that Cairn reads it as Spin does.
+/* formula.c - rewrites the formula of -f and -F so that Cairn reads it as Spin does.
  *
- * Spin has another parser for these than for ltl blocks. It groups && || -> and <-> from left
+ * Spin parses these formulas differently from ltl blocks. It groups && || -> and <-> from left
  * to right without precedence, except in a proposition: a group in braces, or one in
- * parentheses that has no arrow and no temporal operator. It also puts each name into
- * parentheses, because it may be a macro.
+ * parentheses that has no arrow and no temporal operator. It also parenthesises each name,
+ * because it may be a macro.
  */
 #include "cli/spin/spin.h"
 
@@ -17,11 +17,11 @@
 struct rewriting {
   const struct source *source;
   FILE *out;
-  uint32_t copied; /* bytes of the source */
+  uint32_t copied; /* bytes of the source consumed so far */
   bool has_model, is_regrouped;
 };
 
-/* Copies the source up to an offset, and adds a text. */
+/* Copies the source up to offset `at`, then writes `text`. */
 static void insert(struct rewriting *r, uint32_t at, const char *text) {
   fwrite(r->source->text + r->copied, 1, at - r->copied, r->out);
   fputs(text, r->out);
@@ -43,7 +43,7 @@ static int precedence(struct ltl_token t) {
   return t.op == LTL_AND ? 3 : t.op == LTL_OR ? 2 : 1;
 }
 
-/* True of c_expr, and of an operator that is not also one of Promela's expressions. */
+/* True for c_expr, and for operators that Promela's expressions do not have. */
 static bool makes_formula(const struct source *source, struct ltl_token t) {
   if (t.kind == LTL_T_BINARY)
     return !ltl_token_spells(source, t, "&&") && !ltl_token_spells(source, t, "||");
@@ -56,9 +56,10 @@ struct group {
   struct ltl_token end;
   uint32_t n_operators;       /* Boolean ones, outside inner groups */
   bool rises;                 /* one of them has a higher precedence than the one before */
-  bool is_formula, has_logic; /* the second: any of && || ! */
+  bool is_formula, has_logic; /* has_logic: it contains && || or ! */
 };
 
+/* Summarises the tokens from offset `from` to the end of their group. */
 static struct group scan(const struct source *source, uint32_t from) {
   struct group g = {0};
   int last = 3;
@@ -86,8 +87,8 @@ static bool ends_operand(struct ltl_token next) {
   return closes(next) || next.kind == LTL_T_BINARY;
 }
 
-/* Spin copies a proposition as it is. So does `cairn automaton` if it is in braces, which
- * Promela does not take. */
+/* Spin copies a proposition verbatim. `cairn automaton` does so only for one in braces. Promela
+ * does not accept braces, so with a model parentheses are used. */
 static void keep_whole(struct rewriting *r, struct ltl_token open, struct ltl_token close) {
   const char pair[] = {r->source->text[open.begin], r->source->text[close.begin], '\0'};
   if (strcmp(pair, "()") != 0 && strcmp(pair, "{}") != 0)
@@ -96,8 +97,8 @@ static void keep_whole(struct rewriting *r, struct ltl_token open, struct ltl_to
   replace(r, close, r->has_model ? ")" : "})");
 }
 
-/* From an offset to the end of its group. What is nested too deeply is left to the parser to
- * refuse. */
+/* Rewrites the group that begins at offset `from`. Groups nested too deeply are left for the
+ * parser to refuse. */
 static void rewrite(struct rewriting *r, uint32_t from, struct group g, uint32_t depth) {
   bool begins_operand = true;
   uint32_t operators = 0;

@@ -1,4 +1,5 @@
-/* model.c - a first look at the model: its syntax, its claims and the files that it reads. */
+/* model.c - parses the model ahead of the search, to check its syntax and to find its claims
+ * and files. */
 #include "cli/spin/spin.h"
 
 #include "driver/load/loader.h"
@@ -10,7 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The formula of -f describes the errors. It goes to a file, where a replay finds it again. */
+/* The formula of -f describes the erroneous runs, so it is negated. It is written to a file,
+ * which a replay reads again. */
 static bool write_formula(struct spin *s) {
   const char *formula = spin_formula(s);
   struct outfile out;

@@ -1,11 +1,11 @@
-/* pan_c.c - spin -a: a pan.c that holds the model's files and runs Cairn on them.
+/* pan_c.c - spin -a: writes a pan.c that embeds the model's files and runs Cairn on them.
  *
- * pan copies the files to a nameless temporary file, each as "NAME\0LENGTH\0TEXT\0", and
- * becomes
+ * pan copies the files to an unnamed temporary file, each as "NAME\0LENGTH\0TEXT\0", and
+ * executes
  *
  *   cairn spin FLAGS-OF-SPIN-A -pan DESCRIPTOR -DMACROS ARGUMENTS-OF-PAN MODEL
  *
- * No shell is involved, and all text of the user's is in escaped string literals.
+ * No shell is involved, and all of the user's text is in escaped string literals.
  */
 #include "cli/spin/spin.h"
 
@@ -58,7 +58,7 @@ static const char tail[] =
     "  return 1;\n"
     "}\n";
 
-/* A question mark could begin a trigraph. */
+/* Writes a C string literal. Question marks are escaped because they could begin a trigraph. */
 static void put_literal(FILE *out, const char *text, size_t length) {
   fputc('"', out);
   for (size_t i = 0; i < length; i++) {
@@ -78,8 +78,9 @@ static void put_macro(FILE *out, const char *before, const char *name, int lengt
           before, length, name, length, name);
 }
 
-/* Embedded C may test macros of the command line that compiles pan.c, in lines "\#if…". These
- * may be pan's own, such as SAFETY. Names that begin with "__" are the compiler's. */
+/* Forwards the macros that embedded C tests in "\#if…" lines, since they may be defined when
+ * pan.c is compiled. They may be pan's own, such as SAFETY. Names that begin with "__" belong
+ * to the compiler and are skipped. */
 static void put_tested_macros(FILE *out, const char *text) {
   for (const char *at = text; (at = strstr(at, "\\#")) != NULL;) {
     at += 2 + strspn(at + 2, " \t");
@@ -177,7 +178,8 @@ int spin_generate(struct spin *s) {
 
 /* ---- in pan ---- */
 
-/* Two NULs follow the end. */
+/* Splits pan's temporary file into s->files. Two NULs must follow `end`. False if it is
+ * malformed. */
 static bool split_files(struct spin *s, const char *at, const char *end) {
   while (at < end) {
     char *text = NULL;

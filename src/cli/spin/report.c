@@ -1,4 +1,4 @@
-/* report.c - the outcome of a search in pan's format. The figures are Cairn's own. */
+/* report.c - prints the outcome of a search in pan's format. The statistics are Cairn's own. */
 #include "cli/spin/spin.h"
 
 #include "options/errors.h"
@@ -20,8 +20,8 @@ static void print_fault(const struct ts_fault *fault, enum search_error_kind kin
     fputs(fault->message, stdout);
 }
 
-/* True if the cycle is only the step of a system that has ended, the last action of a product.
- */
+/* True if the cycle is only the stutter step of a system that has ended, which is the last
+ * action of a product. */
 static bool stands_still(const struct outcome *outcome) {
   const struct search_trail *trail = &outcome->result->error.trail;
   return trail->n_events > 0 &&
@@ -100,8 +100,8 @@ static void print_unreached(const struct outcome *outcome) {
 
 /* ---- the summary ---- */
 
-/* Says why, unless an error is the reason. A cycle may end even a search that goes on after
- * errors. */
+/* True if the search was not completed. Prints the reason, unless that is an error. A cycle may
+ * end even a search that continues after errors. */
 static bool is_incomplete(const struct outcome *outcome, bool leaves_out) {
   const struct search_result *r = outcome->result;
   const bool is_cut = r->limit != SEARCH_NO_LIMIT && r->limit != SEARCH_MAX_ERRORS;

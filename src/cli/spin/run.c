@@ -24,8 +24,8 @@ struct run {
   const struct ts *ts;
   const struct search_trail *trail; /* NULL in a simulation */
   struct steps steps;               /* `previous` is the current state */
-  uint64_t step, most, skipped;     /* in statements */
-  uint32_t created, columns;        /* processes; those in the heading of -c */
+  uint64_t step, most, skipped;     /* statements so far, and the values of -u and -j */
+  uint32_t created, columns;        /* processes created, and those in the heading of -c */
   const struct ts_action *action;   /* whose messages and output are being shown */
 };
 
@@ -145,7 +145,8 @@ static bool state_fails(const struct run *r) {
   return fault != TS_NONE;
 }
 
-/* Moves on to a state; `before` is NULL for the initial one. */
+/* Makes `state` the current state, and prints new processes and values. `before` is NULL for
+ * the initial state. */
 static void enter(struct run *r, const uint8_t *before, const uint8_t *state, uint32_t length) {
   const struct ts_shape *shape = r->ts->shape;
   for (uint32_t i = 0; i < shape->n_variables; i++) {
@@ -283,7 +284,8 @@ int spin_replay(struct spin *s) {
 
 /* ---- simulation ---- */
 
-/* Until nothing can move, an error or the limit of -u. False if memory ran out. */
+/* Takes random steps until no process can move, an error occurs or -u is reached. False if
+ * memory ran out. */
 static bool walk(struct run *r, struct expand *expand, bool *has_failed) {
   uint64_t random =
       spin_number(r->s, SPIN_SEED, (uint64_t)time(NULL) << 22 ^ (uint64_t)getpid());

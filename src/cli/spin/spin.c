@@ -1,4 +1,4 @@
-/* spin.c - `cairn spin`: what the flags ask for. See spin.h. */
+/* spin.c - the entry point of `cairn spin`, which dispatches on the flags. See spin.h. */
 #include "cli/spin/spin.h"
 
 #include "cli/command.h"

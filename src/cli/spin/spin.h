@@ -1,8 +1,8 @@
 /* spin.h - `cairn spin`: Spin's command line, translated into Cairn's.
  *
- * flags.c reads the words into settings, by one table. verify.c and run.c turn the settings
- * into options of `cairn check`, `trail` and `sim`, and print the results in the formats that
- * Spin's users have scripts for. pan_c.c writes a pan.c that calls `cairn spin` again.
+ * flags.c parses the arguments into settings. verify.c and run.c turn the settings into options
+ * of `cairn check`, `trail` and `sim`, and print the results in Spin's formats, on which users'
+ * scripts depend. pan_c.c writes a pan.c that calls `cairn spin` again.
  */
 #ifndef CAIRN_CLI_SPIN_SPIN_H
 #define CAIRN_CLI_SPIN_SPIN_H
@@ -69,7 +69,7 @@ enum spin_setting {
   SPIN_ERRORS,
   SPIN_ALL_TRAILS,
   SPIN_NO_UNREACHED,
-  /* How. */
+  /* How to search. */
   SPIN_BFS,
   SPIN_SHORTEST,
   SPIN_NO_REDUCE,
@@ -89,14 +89,14 @@ struct spin_words {
 
 struct spin {
   struct arena *arena;
-  char **word;                    /* as typed; ended by NULL */
+  char **word;                    /* the arguments, ended by NULL */
   const char *model;              /* the last word; NULL: there is none */
-  const char *set[SPIN_SETTINGS]; /* the last value given, "" of a plain flag; or NULL */
+  const char *set[SPIN_SETTINGS]; /* the last value given; "" for a plain flag; NULL if unset */
   struct spin_words reading, c_macros;
   struct {
     struct given_file *at;
     uint32_t n, capacity;
-  } files; /* as they were at `spin -a` */
+  } files; /* the model's files as they were at `spin -a` */
 };
 
 static inline bool spin_has(const struct spin *s, enum spin_setting setting) {
@@ -109,18 +109,20 @@ static inline bool spin_has_formula(const struct spin *s) {
 
 /* flags.c */
 
-/* False after a message. */
+/* Parses `word` into the settings and the model. False after a message. */
 bool spin_read_flags(struct spin *);
-/* The i-th macro that means something when pan.c is compiled, without "-D"; or NULL. */
+/* The i-th macro that is recognised when pan.c is compiled, without "-D"; NULL after the
+ * last. */
 const char *spin_macro(uint32_t i);
 
 /* words.c */
 
 void spin_add(struct spin *, struct spin_words *, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
-/* The command line of Cairn's up to its operands: the command, and how to read the model. */
+/* Begins a Cairn command line: the command, and the options for reading the model. */
 struct spin_words spin_command(struct spin *, const char *command);
-/* Parses that with the model and perhaps a trail. NULL after a message. */
+/* Appends the model and an optional trail, and parses the command line. NULL after a
+ * message. */
 struct options *spin_options(struct spin *, struct spin_words, const char *trail);
 /* The value of a numeric setting. */
 uint64_t spin_number(const struct spin *, enum spin_setting, uint64_t otherwise);
@@ -131,8 +133,8 @@ uint64_t spin_table_bytes(const struct spin *);
 
 struct loaded;
 
-/* Parses the model; the loader is to be closed in any case. False after messages. Warnings are
- * printed only if `warns`. */
+/* Parses the model; the caller must call loaded_close() in any case. False after messages.
+ * Warnings are printed only if `warns`. */
 bool spin_parse(struct spin *, struct loaded *, bool warns);
 /* The claim that pan runs without -N, or NULL. */
 const struct claim *spin_default_claim(const struct spin *, const struct loaded *);
@@ -144,7 +146,7 @@ const char *spin_formula(struct spin *);
 
 /* pan_c.c */
 
-/* spin -a. The result of this and the following is the exit status. */
+/* spin -a. Returns the exit status, as do spin_verify(), spin_replay() and spin_simulate(). */
 int spin_generate(struct spin *);
 /* Reads the files that pan hands over. False after a message. */
 bool spin_take_files(struct spin *);
@@ -155,14 +157,14 @@ int spin_verify(struct spin *);
 
 /* report.c */
 
-struct spin_search { /* what was looked for */
+struct spin_search { /* what the search checks */
   const char *claim; /* or NULL */
   bool acceptance, progress;
-  bool skips_ends; /* because of -a */
-  bool leaves_out; /* a property of the model that Cairn cannot check */
+  bool skips_ends; /* -a disables the check for invalid end states */
+  bool leaves_out; /* the model has a property that Cairn cannot check */
 };
 
-/* The line "pan:1: …", if there is an error. */
+/* Prints the line "pan:1: …", if there is an error. */
 void spin_print_error(const struct outcome *);
 void spin_print_summary(const struct spin *, const struct spin_search *,
                         const struct outcome *);

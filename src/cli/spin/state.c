@@ -69,7 +69,8 @@ static void print_value(const struct ts_shape *shape, const uint8_t *state,
   }
 }
 
-/* Variables without a place are Cairn's own, such as the number of processes. */
+/* Variables without a source position are Cairn's own, such as the number of processes, and are
+ * skipped. */
 void spin_print_values(const struct ts_shape *shape, const uint8_t *state,
                        struct spin_values which) {
   for (uint32_t i = 0; i < shape->n_slots && (which.globals || which.locals); i++) {
@@ -88,7 +89,7 @@ void spin_print_values(const struct ts_shape *shape, const uint8_t *state,
   }
 }
 
-/* The place of a statement that leaves the location. */
+/* The source position of a statement that leaves the location, or else that of the process. */
 static struct ts_place place_of(const struct ts_shape *shape, const struct ts_variable *v,
                                 const char *location) {
   for (uint32_t a = 0; a < shape->n_actions; a++)

@@ -10,9 +10,10 @@ struct spin_process {
   uint32_t pid;
 };
 
-/* From Cairn's name, such as "P[2]" or "P[2]:x". False: it names no process, as a claim's. */
+/* Parses one of Cairn's names, such as "P[2]" or "P[2]:x". False if it names no process, as for
+ * a claim. */
 bool spin_process_of(const char *name, struct spin_process *);
-/* True if variable `i` is the location of a process that lives in the state. */
+/* True if variable `i` is the location of a process that exists in the state. */
 bool spin_is_alive(const struct ts_shape *, uint32_t i, const uint8_t *state);
 /* Prints "  7:\tproc  1 (P:1) file:3". */
 void spin_print_mover(uint64_t step, const struct spin_process *, struct ts_place);
@@ -23,12 +24,12 @@ const char *spin_channel_name(const char *name);
 
 struct spin_values { /* which to print */
   bool globals, locals;
-  const char *process;   /* only its locals; NULL: of all */
+  const char *process;   /* only this process's locals; NULL: those of all */
   const uint8_t *before; /* only what differs from this state; NULL: all */
 };
 
 void spin_print_values(const struct ts_shape *, const uint8_t *state, struct spin_values);
-/* The globals and the processes at the end of a run. */
+/* Prints the globals and the processes at the end of a run. */
 void spin_print_final(const struct ts_shape *, const uint8_t *state, uint64_t step,
                       bool locals);
 

@@ -1,4 +1,4 @@
-/* verify.c - pan and spin -run: from the settings to searches of the driver.
+/* verify.c - pan and spin -run: turns the settings into a request to the driver.
  *
  * As in pan, one claim runs, and cycles are errors only with -a or -l. The accept labels of
  * processes count as the claim's own.
@@ -20,7 +20,7 @@
 struct verification {
   struct spin *s;
   struct spin_search search;
-  /* Of the model. */
+  /* Facts about the model. */
   bool has_claims, has_trace, has_accept_labels, claim_has_cycles, writes_trails;
   bool any_accepts; /* some process or claim has accept labels in pan */
   bool claim_is_formula, trace_accepts;
@@ -41,7 +41,8 @@ static bool begins_with(const char *text, const char *start) {
   return strncmp(text, start, strlen(start)) == 0;
 }
 
-/* Warns of what pan would check and Cairn cannot. Returns how many claims are among it. */
+/* Warns of properties that pan would check and Cairn cannot. Returns how many of them are
+ * claims. */
 static uint32_t note_unchecked(struct verification *v, const struct ir_model *model,
                                bool needs_claims) {
   uint32_t n = 0;
@@ -126,7 +127,8 @@ static const char *contradiction(const struct spin *s, const struct spin_search 
   return NULL;
 }
 
-/* spin -run adds -a by itself where there may be a cycle. */
+/* Decides whether cycles are errors. spin -run implies -a if the model may have an acceptance
+ * cycle. */
 static bool choose_cycles(struct verification *v) {
   const struct spin *s = v->s;
   const bool is_implied = !spin_has(s, SPIN_PAN) && !spin_has(s, SPIN_SAFETY) &&
@@ -235,7 +237,7 @@ static void say_written(const char *path) {
   fputc('\n', stdout);
 }
 
-/* NULL after a message. */
+/* Builds the command line and runs the driver. NULL after a message. */
 static struct driver *search_with(struct verification *v, FILE *messages) {
   struct spin *s = v->s;
   struct spin_words words = spin_command(s, "check");
@@ -262,8 +264,8 @@ static struct driver *search_with(struct verification *v, FILE *messages) {
   return d;
 }
 
-/* A storage flag that Cairn cannot combine with the others gives way to the default store,
- * which is exact. */
+/* If the storage flag cannot be combined with the other flags, the search is repeated with the
+ * exact default store. */
 static struct driver *search(struct verification *v) {
   struct spin *s = v->s;
   char *said = NULL;
@@ -288,8 +290,8 @@ static struct driver *search(struct verification *v) {
   return d;
 }
 
-/* pan ends with 0 whatever it has found. Without -e it writes a trail at the last error that -c
- * allows, and with -i at any. */
+/* pan exits with 0 whatever it has found. Without -e it writes a trail at the last error that
+ * -c allows, and with -i at any error. */
 static int report(const struct verification *v, struct driver *d) {
   const struct outcome *outcome = driver_result(d)->outcome;
   const uint64_t errors = spin_has(v->s, SPIN_SHORTEST) ? 1 : spin_number(v->s, SPIN_ERRORS, 1);

@@ -1,4 +1,4 @@
-/* words.c - command lines of Cairn's own, made from Spin's. */
+/* words.c - builds Cairn command lines from Spin's settings. */
 #include "cli/spin/spin.h"
 
 #include "options/errors.h"
@@ -14,7 +14,7 @@ void spin_add(struct spin *s, struct spin_words *words, const char *format, ...)
   *ARENA_PUSH(s->arena, words) = word;
 }
 
-/* A trail knows whether its search had --spin. */
+/* `cairn trail` needs no --spin, because the trail records it. */
 struct spin_words spin_command(struct spin *s, const char *command) {
   struct spin_words words = {0};
   spin_add(s, &words, "cairn");
