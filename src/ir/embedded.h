@@ -1,56 +1,57 @@
-/* embedded.h - C text in a model.
+/* embedded.h - embedded C in a model (c_code, c_expr, c_decl, c_state, c_track).
  *
- * The text is the user's, and is compiled apart from ours (native/pieces.c), with the headers
- * and the library of the system. It sees variables of the model as members of C structures:
- * before a piece is called, those that it names are copied there from the state, and after it
- * they are copied back, cut to their types. Memory of its own is shared by all states, unless
- * it is tracked: then it is copied in the same way, whatever the piece names.
+ * The user's C is compiled separately from the generated code (native/pieces.c), with the
+ * system's headers and library. It sees model variables as members of C structs. Those that a
+ * fragment names are copied from the state before it is called, and copied back afterwards,
+ * truncated to their types. Its own memory is shared by all states, unless it is tracked.
+ * Tracked memory is copied in the same way, for every fragment.
  *
- * What C keeps in the state (a member of its own, or a copy of tracked memory) is a variable of
- * bytes, whose length and initial values only the compiled text can say.
+ * Data that C keeps in the state (a c_state member, or a copy of tracked memory) is a byte
+ * array. Its length and initial value are known only once the text is compiled.
  */
 #ifndef CAIRN_IR_EMBEDDED_H
 #define CAIRN_IR_EMBEDDED_H
 
 #include "ir/types.h"
 
-/* A part of the text outside of processes. */
+/* C text at the top level, outside all processes. */
 struct ir_part {
   const char *text;
-  struct span span; /* without source: not the user's */
+  struct span span; /* has no source if Cairn generated the text */
 };
 
-/* One scalar of a variable, or some elements in a row, as a member in C. */
+/* A scalar, or consecutive elements of a variable, seen as a member of a C struct. */
 struct ir_view {
   struct ir_variable *variable;
-  uint32_t number; /* of the views */
+  uint32_t number; /* index in ir_embedded.views */
   uint32_t first, n;
   bool is_row;      /* the member is an array of n */
-  bool is_opaque;   /* C's own: n is all of it, once the length is known */
-  bool is_always;   /* copied whatever a piece names, since functions outside may use it */
-  bool escapes;     /* C may keep a pointer to it: copied for every piece, in all instances */
+  bool is_opaque;   /* declared by C; n is its whole length, once that is known */
+  bool is_always;   /* even if not named, since the user's functions may use it */
+  bool escapes;     /* C may keep a pointer to it: copied for every fragment and instance */
   const char *path; /* now.a[1].b */
-  const char *root; /* its first member */
+  const char *root; /* the first member of the path */
 };
 
 /* Bytes that C keeps in the state. */
 struct ir_kept {
   struct ir_variable *variable;
   struct span span;
-  const char *declaration, *initial; /* a member, and an expression or NULL; or */
-  const char *address, *bytes;       /* memory that is tracked, and how much of it */
-  bool is_unmatched;                 /* states that differ in it alone are the same */
+  const char *declaration, *initial; /* c_state: the member; an initialiser or NULL */
+  const char *address, *bytes;       /* c_track: the memory and its size */
+  bool is_unmatched;                 /* ignored when states are compared */
 };
 
+/* A c_code statement or a c_expr. */
 struct ir_piece {
   uint32_t number;
   struct span span;
   const char *text;
-  const char *precondition; /* NULL: none; else a model error where it is 0 */
+  const char *precondition; /* a model error if it is 0; or NULL */
   bool is_expression;
   const struct ir_process *process; /* whose variables it may name; NULL: none */
   uint32_t n_views;
-  struct ir_view *const *view; /* what it may read and, if it is no expression, write */
+  struct ir_view *const *view; /* what it may read and, unless it is an expression, write */
 };
 
 /* Names of Spin's verifier that Cairn provides. */
@@ -76,21 +77,21 @@ struct ir_embedded {
   struct {
     const char **at;
     uint32_t n, capacity;
-  } starts; /* statements that are done once, before all else */
+  } starts; /* statements that run once, before everything else */
   struct {
     const char **at;
     uint32_t n, capacity;
   } arguments;        /* for the system's compiler */
-  bool needs_cc;      /* some of them are to be linked */
+  bool needs_cc;      /* some arguments name code to link */
   unsigned uses, own; /* enum ir_pan_names: those to be provided; those that the text defines */
   bool has_memory;    /* the text may have static variables or allocate memory */
   bool names_random;  /* it names a random number function of the C library */
   bool defines_random;                   /* it has its own definition of one */
   const struct ir_variable *claim_count; /* added to now._nr_pr, or NULL */
-  void *loaded;                          /* native/pieces.c: the compiled text; NULL: not yet */
+  void *loaded; /* the compiled text (native/pieces.c), or NULL until then */
 };
 
-/* Whether the process type has exactly one instance, from the start (globals.c). */
+/* True if the template has exactly one instance, which exists from the start (globals.c). */
 struct ir_model;
 bool ir_is_single(const struct ir_model *, const struct ir_process *);
 

@@ -1,32 +1,25 @@
-/* ir.h - the checked model: a network of extended finite automata.
+/* ir.h - the intermediate representation (IR): a network of extended finite automata.
  *
- * Every input language lowers to this, and everything after it (layout, read
- * and write sets, generated code, reports) is written once. A model is process
- * templates, instances of them, typed variables and channels. A template has
- * control locations and edges; an edge has a guard, at most one channel
- * operation and a list of effects, in that order of evaluation.
+ * Promela and DVE are lowered to the IR, so layout, read and write sets, code generation and
+ * reports are written once. A model has typed variables, channels and process *templates*
+ * (proctypes). A template has control locations and edges. An edge has a guard, at most one
+ * channel operation and a list of effects, evaluated in that order. The front end has resolved
+ * names and checked types, so the passes report no user errors. A model lives in one arena.
  *
- * Built by a front end that has already resolved names and checked types: the
- * passes report no user errors. All of it lives in one arena.
+ * Differences between languages are data, not modes. DVE has committed locations and `late`
+ * channel operations. Promela has atomic sequences, d_step, channels as values, and processes
+ * that start and end (`has_instances`). A model pays only for the features that it uses.
  *
- * Where languages differ, the difference is data, not a mode: DVE's buffered
- * channels do their operation after the effects (`late`), its committed
- * locations are a location flag. Promela's instances come and go, its atomic
- * sequences are a flag on edges, d_step one on locations, its channels are
- * values; a model that uses none of this pays nothing for it.
+ * Process numbers. The initial processes are numbered from 0 in the order of model->active. A
+ * new process gets the count of live processes as its number, since only the youngest can end
+ * (IR_ENDS). Process n occupies *process slot* n of the state vector. In DVE, each template is
+ * exactly one process, which never ends.
  *
- * Instances. Each live process has a number: the initial ones from 0 in the
- * order of model->active, new ones the count of live processes, since only the
- * youngest process can go (IR_ENDS). Process number n lives in slot n of the
- * vector. DVE: each process once, permanently.
- *
- * Sequences of steps. Where an edge has IR_KEEPS, its process keeps control after it:
- * no other process moves, and the state between is not stored; if it then has
- * no executable edge, the state is stored after all and everybody may move. A
- * rendezvous send is followed at once by a receive of another process, whose
- * edge decides by its own IR_KEEPS who has control then. At a location with
- * IR_IN_DSTEP the first executable edge is taken, without alternatives; none
- * is a model error. An event is one whole sequence, from a stored state to the next.
+ * Atomic sequences. After an edge with IR_KEEPS_CONTROL, no other process moves and the state
+ * is not stored. If the process then blocks, the state is stored and any process may move. A
+ * rendezvous send is followed at once by a receive, whose own flag decides whether the receiver
+ * has control. At a location with IR_IN_DSTEP, only the first executable edge is taken, and
+ * blocking is a model error. An event is a whole sequence, from one stored state to the next.
  */
 #ifndef CAIRN_IR_IR_H
 #define CAIRN_IR_IR_H
@@ -40,8 +33,8 @@ enum ir_location_flag {
   IR_COMMITTED = 1, /* while some process is here, only processes at such locations move */
   IR_ACCEPTING = 2,
   IR_PROGRESS = 4,
-  IR_VALID_END = 8, /* a process may stay here permanently */
-  IR_IN_DSTEP = 16, /* never stored: see above */
+  IR_VALID_END = 8, /* a process may stay here forever */
+  IR_IN_DSTEP = 16, /* inside a d_step, so never in a stored state */
 };
 
 struct ir_location {
@@ -50,25 +43,24 @@ struct ir_location {
   unsigned flags;
 };
 
-/* target = value; the value is cut to the target's type. Effects are done in
- * order, each seeing the ones before it; the mover's location has changed before
- * the first.
+/* The effects of an edge run in order, after the process has changed its location.
  *
- * A handshake: both guards, sender's first; all sent values, in the old state;
- * their assignment to the receiver's targets, in order; then the receiver moves
- * and does its effects, then the sender. Operations on buffered channels come
- * before the move, or after the effects if `late`. A synchronous system ignores
- * channel operations. */
+ * A rendezvous evaluates both guards, the sender's first, and then all sent values in the old
+ * state. It assigns them to the receiver's targets in order. Then the receiver moves and runs
+ * its effects, and finally the sender does. An operation on a buffered channel comes before the
+ * move, or after the effects if it is `late`. A synchronous system ignores channel operations.
+ */
 enum ir_effect_kind {
   IR_ASSIGN,
-  IR_ASSERT, /* value must not be 0: a fault, and the event goes on */
-  IR_PRINT,  /* text, arguments; without a text its one argument is only evaluated */
-  IR_RUN,    /* a new instance of `process` with `arguments`, of priority `value` (NULL: 1);
-              * its number to `target` if
-              * there is one. With IR_MAX_LIVE processes: model error */
-  IR_C_CODE, /* C text, `piece`: may read and write all that it names (ir/embedded.h) */
-  IR_SET_PRIORITY /* of process number argument[0], if it is there, to value; out of 1 to 255:
-                   * model error */
+  IR_ASSERT, /* raises a fault if `value` is 0; the event continues */
+  IR_PRINT,  /* prints `text` with the arguments; without a text, only evaluates one */
+  /* starts `process` with the arguments and priority `value` (NULL: 1), and assigns its number
+   * to `target`, if any. A model error if IR_MAX_LIVE processes are live */
+  IR_RUN,
+  IR_C_CODE, /* runs `fragment`, which may read and write all that it names (embedded.h) */
+  /* gives process argument[0], if live, the priority `value`; a model error unless that is 1 to
+   * 255 */
+  IR_SET_PRIORITY
 };
 
 struct ir_effect {
@@ -76,8 +68,7 @@ struct ir_effect {
   struct span span;
   struct ir_expr *target; /* VARIABLE, ELEMENT or FOREIGN */
   struct ir_expr *value;
-  const char *text; /* PRINT: the format, escapes resolved, conversions d u x o c, and e for
-                     * a symbol by its name */
+  const char *text; /* PRINT: the format, with escapes resolved; see struct ts_print */
   struct ir_process *process;
   const struct ir_piece *piece;
   uint32_t n_arguments;
@@ -86,17 +77,18 @@ struct ir_effect {
 
 #define IR_MAX_LIVE 255u
 
-/* Most templates of a model with instances: one byte says which, and 0 that nobody is there. */
+/* The limit for a model with instances. A one-byte tag names the template; 0 is an empty
+ * slot. */
 #define IR_MAX_TEMPLATES 254u
 
-/* Most channels at a time where channels are values. */
+/* The limit on channels that exist at once, where channels are values. */
 #define IR_MAX_CHANNELS 255u
 
 enum ir_sync { IR_NO_SYNC, IR_SEND, IR_RECEIVE };
 
 enum ir_edge_flag {
   IR_KEEPS = 1, /* the process keeps control afterwards */
-  IR_ENDS = 2,  /* the end of the process: executable if it is the youngest; then it is gone */
+  IR_ENDS = 2,  /* removes the process; executable only if it is the youngest */
 };
 
 struct ir_edge {
@@ -108,27 +100,27 @@ struct ir_edge {
   uint32_t n_values; /* sent expressions, or targets of a receive: 0 or channel->n_fields */
   struct ir_expr *const *value;
   bool late;                            /* buffered: the operation follows the effects (DVE) */
-  const struct ir_operation *operation; /* on a channel given by number, or NULL; then no
-                                         * sync */
+  const struct ir_operation *operation; /* on a channel value, or NULL; excludes `sync` */
   unsigned flags;                       /* enum ir_edge_flag */
   bool has_arguments; /* `shown` is the span's text with an inline's arguments */
-  const char *shown;  /* the statement, where the span has more; or NULL */
-  struct span called; /* of inlined text: where it is called, */
-  const void *call;   /* and which call that is; for reports */
-  uint32_t escape;    /* 0, or the number of an escape sequence: edges of a location are tried
-                       * in order, and once one with a number was executable, those with
-                       * another number are not */
+  const char *shown;  /* the statement's text if the span covers more, or NULL */
+  struct span called; /* for a statement of an inline: the call */
+  const void *call;   /* identifies that call, for reports */
+  /* 0, or the number of an escape sequence (`unless`). A location's edges are tried in order.
+   * An executable edge with a number disables the later ones that have a different number */
+  uint32_t escape;
   uint32_t n_effects;
   const struct ir_effect *effect;
 };
 
-/* A statement that no way leads to, for reports. */
+/* A statement to which no control path leads, for reports. */
 struct ir_dead {
-  struct span span, called; /* as of an edge */
+  struct span span, called; /* as in ir_edge */
   const void *call;
   bool is_end;
 };
 
+/* A process template. */
 struct ir_process {
   const char *name;
   struct span span;
@@ -137,58 +129,58 @@ struct ir_process {
   struct ir_variable **variable;
   const struct ir_location *location;
   const struct ir_edge *edge;  /* in the order of the text */
-  const struct ir_edge *plain; /* the same as the front end made them, where `edge` are reduced
-                                * ones (ir_unreduce()); NULL: they are not */
+  const struct ir_edge *plain; /* the edges before optimisation, or NULL if unchanged */
   uint32_t n_dead;
   const struct ir_dead *dead;
   uint32_t initial;              /* location */
-  uint32_t n_parameters;         /* the first ones of its variables */
-  uint32_t n_starts;             /* what an instance does to itself when it is made, after */
-  const struct ir_effect *start; /* initial values, arguments and channels */
-  uint32_t n_cleared;            /* the last of these were added by ir_clear_dead() */
-  struct ir_expr *provided;      /* no edge is executable while this is 0; NULL: always */
-  int32_t priority;              /* of the initial instances; those that are run begin with 1 */
+  uint32_t n_parameters;         /* the parameters are the first variables */
+  uint32_t n_starts;             /* `start` holds the effects that run when an instance is */
+  const struct ir_effect *start; /* created, once its variables and channels are set up */
+  uint32_t n_cleared;            /* ir_clear_dead() added this many at the end of `start` */
+  struct ir_expr *provided;      /* no edge is executable while this is 0; or NULL */
+  int32_t priority;              /* of the initial instances; `run` gives 1 by default */
   bool is_deterministic;         /* a second executable edge at a location is a model error */
-  bool is_property;              /* an automaton over the others: takes no part in the system */
-  bool accepts;                  /* runs, by more than locations with IR_ACCEPTING */
+  bool is_property;              /* a property automaton, which is not part of the system */
+  bool accepts;                  /* has an acceptance condition other than IR_ACCEPTING */
   /* filled by ir_layout(): */
   uint32_t component, location_offset, location_slot, location_bytes;
-  /* Of a model with instances: offsets (of variables and owned channels too) count from
-   * the beginning of the frame, slots and variables are those of the template's first
-   * seat; another seat's are as far from its first ones. */
+  /* With instances, offsets are relative to the frame, also those of local variables and
+   * channels. Slot and variable numbers are those of the template's first instance; those of
+   * another instance are shifted by a constant. */
   uint32_t frame_bytes, frame_slot, frame_variable;
   uint32_t priority_offset; /* one byte, if the model uses priorities */
   uint32_t n_seats, n_own_channels;
-  bool can_end; /* has an edge to its end that its control can reach */
+  bool can_end; /* an IR_ENDS edge is reachable in the control graph */
 };
 
-/* An edge as the front end made it, for reports. */
+/* Edge i as it was before optimisation, for reports. */
 static inline const struct ir_edge *ir_plain_edge(const struct ir_process *p, uint32_t i) {
   return p->plain != NULL ? &p->plain[i] : &p->edge[i];
 }
 
-/* What may be known of a value before the model runs. */
+/* A value that may be known statically. */
 struct ir_value {
   int32_t at;
   bool known;
 };
 static const struct ir_value ir_unknown = {0, false};
 
-/* Where process number n lives: slot n of the vector, at a fixed place. Templates that
- * may sit there overlap; where there is more than one, the first byte of the frame says
- * which (index in model->process + 1; 0: nobody). */
+/* A possible process: one template in one process slot. */
 struct ir_seat {
   struct ir_process *process;
-  const struct ir_value *argument; /* what its parameters begin with; NULL: nothing is known */
+  const struct ir_value *argument;     /* initial values of the parameters; NULL: unknown */
   uint32_t first_slot, first_variable; /* of this frame, in the shape */
   uint32_t first_action;               /* filled by ir_actions() */
 };
 
+/* A process slot: the fixed part of the state vector that holds process number n. The frames of
+ * its instances overlap. If there are several, the first byte is a *tag* that names the current
+ * template: its index in model->process + 1, or 0 if the slot is empty. */
 struct ir_slot {
   uint32_t n_seats;
   struct ir_seat *seat;
   uint32_t offset, bytes, component;
-  uint32_t tag_slot; /* TS_NONE: one seat */
+  uint32_t tag_slot; /* TS_NONE if there is only one instance */
 };
 
 /* Must hold in every state. */
@@ -209,60 +201,63 @@ struct ir_claims {
   uint32_t n, capacity;
 };
 
-/* A trace: an automaton that moves by the messages of some channels, whoever sends or receives
- * them. Each message that it is about has to fit one edge of where it is; if it is negated, its
- * end must not be reached, and a message that fits no edge is the end of its interest. */
+/* Promela's `trace` and `notrace`: an automaton that moves on the sends and receives of some
+ * channels, by any process. In a trace, each watched operation must match an edge of the
+ * current location. A negated trace must not reach its end, and stops watching once an
+ * operation matches no edge. */
 enum { IR_TRACE_RECEIVES = 1, IR_TRACE_SENDS = 2 };
 
 struct ir_trace_edge {
   uint32_t from, to;
-  bool any; /* fits every message */
+  bool any; /* matches every message */
   bool is_send;
-  uint32_t channel, n_values; /* its number; the values that are compared, from the first on */
-  struct ir_expr *const *value; /* over globals; NULL: any */
+  uint32_t channel, n_values;   /* the channel's number; how many leading fields are compared */
+  struct ir_expr *const *value; /* expressions over globals; NULL matches any value */
 };
 
 struct ir_trace {
   struct span span;
-  const char *message;            /* of its violation */
-  struct ir_variable *at;         /* a global: where it is */
-  bool negated, has_accept_label; /* such labels have no effect */
-  uint32_t over;                  /* its end: no edge leads on */
+  const char *message;            /* reported when it is violated */
+  struct ir_variable *at;         /* the global that holds its location */
+  bool negated, has_accept_label; /* accept labels have no effect */
+  uint32_t over;                  /* the final location, which has no edges */
   uint32_t n_edges;
-  const struct ir_trace_edge *edge; /* by `from` */
-  uint32_t n_channels;              /* numbers below this one are in `watched` */
-  const uint8_t *watched;           /* what it is about: sends, receives */
+  const struct ir_trace_edge *edge; /* sorted by `from` */
+  uint32_t n_channels;              /* length of `watched` */
+  const uint8_t *watched;           /* by channel number: IR_TRACE_RECEIVES, IR_TRACE_SENDS */
 };
 
-/* Exclusive use of channels (Promela's xr and xs). A process may claim that as long as it lives
- * nobody else receives from a channel, or sends to it; who asks for what is in it does both.
- * Where a channel is used although another process claims that use, that is a model error,
- * whether or not the step could be done. */
+/* Exclusive use of channels (Promela's `xr` and `xs`). A process may claim that, while it
+ * lives, no other process receives from a channel, or sends to it. Testing a channel's contents
+ * counts as both uses. A use that violates a claim is a model error, even if the step is not
+ * executable. */
 enum ir_use { IR_RECEIVES = 1, IR_SENDS = 2 };
 
 struct ir_exclusive_claim {
   const struct ir_process *process;
-  const struct ir_expr *channel; /* its number, as the process has it */
+  const struct ir_expr *channel; /* evaluated by the claiming process */
   enum ir_use use;
-  const char *name; /* as the claim has it, for messages */
+  const char *name; /* the channel as the claim writes it, for messages */
 };
 
+/* A use of a channel that may need a run-time check. */
 struct ir_exclusive_use {
-  struct ir_expr *channel; /* the number, where it is asked for; EXCLUSIVE may take its place */
-  struct ir_expr plain;    /* the same as the front end made it */
+  struct ir_expr *channel; /* the channel expression; may be overwritten with EXCLUSIVE */
+  struct ir_expr plain;    /* a copy of it as the front end made it */
   const struct ir_process *process;
   unsigned use; /* enum ir_use */
 };
 
-/* Somebody who may claim the use: the instance in a seat. */
+/* An instance whose claim a use may violate. */
 struct ir_rival {
   const struct ir_exclusive_claim *claim;
-  uint32_t number;         /* its slot */
-  struct ir_value channel; /* the number, if it is the same permanently */
+  uint32_t number;         /* its process slot */
+  struct ir_value channel; /* the claimed channel's number, if that is constant */
 };
 
+/* The claims against which an EXCLUSIVE expression checks a use. */
 struct ir_exclusion {
-  const struct ir_process *process; /* that uses it */
+  const struct ir_process *process; /* the template that uses the channel */
   uint32_t n;
   const struct ir_rival *rival;
 };
@@ -278,8 +273,8 @@ struct ir_exclusives {
   } use;
 };
 
-/* What a claim does to its own variables, which are globals that no process knows. Assignments
- * only. */
+/* The assignments that a claim makes to its own variables. These are globals that no process
+ * refers to. */
 struct ir_change {
   uint32_t n_effects;
   const struct ir_effect *effect;
@@ -295,16 +290,16 @@ struct ir_atoms {
   uint32_t n, capacity;
 };
 
-/* What the user wants to know of each state: a number. */
+/* A numeric expression that the user wants evaluated in each state. */
 struct ir_measure {
   const char *text;
   struct ir_expr *value;
 };
 
-/* What makes of a model one with fewer states (ir_unreduce(), ir_merge()). */
+/* Optimisations of the IR that reduce the number of states. See opt/opt.h. */
 enum ir_reduction {
-  IR_MERGE = 1, /* steps that nobody else can notice are joined to the ones before them */
-  IR_DEAD = 2   /* variables that are written before they are read again are set to zero */
+  IR_MERGE = 1, /* statement merging: a local step is joined to the step before it */
+  IR_DEAD = 2   /* dead variables, which are written before their next read, are set to zero */
 };
 
 struct ir_model {
@@ -315,102 +310,103 @@ struct ir_model {
   uint64_t hash;    /* of the text, the options and the invariants */
   bool synchronous; /* all processes move at once (DVE: system sync) */
   bool deadlock_is_error;
-  bool has_instances;   /* the next ones apply; else each process lives once, permanently */
+  bool has_instances;   /* processes as in Promela; otherwise exactly one per template */
   bool lossy;           /* sends to full channels lose the message */
   bool end_needs_empty; /* a valid end needs empty channels */
   bool uses_priority;   /* only executable processes of the highest priority move */
   bool uses_last;
   struct span priority_use, last_use,
-      status_use;                   /* first uses; status: enabled(), pc_value() */
-  bool wants_control;               /* ir_control() is to be called */
-  bool wants_backward, wants_lists; /* ir_undo() is; lists are to be compiled, too */
-  const struct observed *assumed;   /* by ir_undo(), of this layout (assume.c); or NULL */
-  unsigned reductions;              /* enum ir_reduction: those that are wanted */
-  unsigned checked; /* the same: those that are not made, but that their facts be tested */
+      status_use;                   /* first uses; status_use is of enabled() or pc_value() */
+  bool wants_control;               /* ir_control() will be called */
+  bool wants_backward, wants_lists; /* predecessors are needed; so is code that lists them */
+  const struct observed *assumed;   /* assumed in computing predecessors, or NULL */
+  unsigned reductions;              /* enum ir_reduction: those to apply */
+  unsigned checked; /* likewise: not applied, but the self-check tests their facts */
   enum ts_merging merging;
   bool merges_unfairly; /* something was merged that TS_MERGE_FAIR would not merge */
-  uint32_t n_merged;    /* edges that the next one was joined to */
+  uint32_t n_merged;    /* edges into which a following edge was merged */
   uint32_t n_cleared;   /* effects that set dead variables to zero */
   uint32_t n_active;
   struct ir_process **active; /* the initial processes by number */
-  uint32_t places; /* how many processes ir_layout() is to make room for; 0: it decides */
+  uint32_t places;            /* process slots that ir_layout() should provide; 0: it decides */
   /* How ir_layout() bounds the number of processes. The looser bounds reproduce the action
    * numbers in trails of format 1. */
   enum ir_live_bound { IR_LIVE_TIGHT, IR_LIVE_BY_LOCALS, IR_LIVE_UNBOUNDED } live_bound;
   /* filled by ir_layout() if has_instances: */
   uint32_t n_slots;
   struct ir_slot *slot;
-  uint32_t most_slots;     /* that may be needed, as far as is known: where it is more than
-                            * n_slots, a run that finds no place asks for another layout */
-  const char *slots_limit; /* the limit of Cairn that cut most_slots short, or NULL */
+  /* bound on the process slots needed. If it exceeds n_slots, a `run` that finds no free slot
+   * requests a new layout */
+  uint32_t most_slots;
+  const char *slots_limit; /* describes the limit of Cairn that lowered max_slots, or NULL */
   bool has_tags;           /* frames begin with a byte for the tag */
-  bool live_varies; /* processes come or go: their number is part of the state, one byte */
+  bool live_varies;        /* processes start or end, so one byte of the state counts them */
   uint32_t live_offset, live_slot, last_offset, last_slot;
   uint32_t n_symbols; /* symbol[v]: the name of symbolic value v, or NULL; for prints */
   const char *const *symbol;
   uint32_t n_globals, n_channels, n_processes, n_properties, n_unchecked;
   struct ir_variable **global;
   struct ir_channel **channel;
-  struct ir_process **process; /* a property process is among them */
+  struct ir_process **process; /* includes any property automaton */
   struct ir_property *property;
   uint32_t n_measures;
   struct ir_measure *measure;
   const char **unchecked;
-  struct ir_atoms atoms; /* conditions that claims ask about */
+  struct ir_atoms atoms; /* the atomic propositions of the claims */
   struct ir_changes changes;
   const struct ir_trace *trace; /* with instances only; NULL: none */
   struct ir_exclusives exclusives;
-  struct ir_embedded *embedded; /* NULL: there is no C text in it */
+  struct ir_embedded *embedded; /* NULL: no embedded C */
   struct ir_claims claims;
-  struct ir_names unasked; /* claims of the text that are not taken */
+  struct ir_names unasked; /* claims in the text that were not loaded */
   uint32_t claim_start;    /* see ts_notes */
   bool is_revised; /* revisions 0 and 1 of the language's rules differ for this model, so trails
                     * and checkpoints record which one applies */
 };
 
-/* Adds what the command line asks, whose text is the source: a condition as a property, which
- * changes the model's hash, or a number to be measured, which is no part of what it means. */
+/* Add an invariant or a measure from the command line; the source is its text. An invariant
+ * changes the model's hash. A measure does not, because it leaves the model's meaning alone. */
 void ir_add_invariant(struct ir_model *, const struct source *, struct ir_expr *condition);
 void ir_add_measure(struct ir_model *, const struct source *, struct ir_expr *value);
 
-/* Adds a condition that a claim asks about; its number. The atoms of one claim are added one
- * after the other. */
+/* Adds an atomic proposition and returns its number. The atoms of one claim must be added
+ * consecutively. */
 uint32_t ir_add_atom(struct ir_model *, const char *text, struct span, struct ir_expr *);
 /* Appends a variable to those of a process, or to the globals if that is NULL. */
 void ir_add_variable(struct ir_model *, struct ir_variable *, struct ir_process *);
 
-/* Adds the claim that accepts the runs on which the condition holds again and again: one state
- * that reads everything, with the mark where it holds. `what`: in messages, not copied. */
+/* Adds a one-state claim that accepts the runs on which the condition holds infinitely often.
+ * `description` is used in messages and is not copied. */
 void ir_add_acceptance(struct ir_model *, const char *what, struct span, struct ir_expr *);
 
 /* ---- hidden variables ---- */
 
-/* Whether an event may read a value of the global that an earlier event, or its
- * declaration, gave to it: then it must not be hidden. False is proved, true may be doubt. */
+/* True if an event may read the global's initial value, or one that an earlier event wrote.
+ * Such a variable must not be hidden. When in doubt, the answer is true. */
 bool ir_is_carried(const struct ir_model *, const struct ir_variable *);
-/* Whether the expression may read the variable. */
+/* True if the expression may read the variable. */
 bool ir_is_read(const struct ir_expr *, const struct ir_variable *);
 
 /* ---- layout ---- */
 
-/* Fills in the layout fields, and makes the part of the shape that follows from
- * it: variables, slots, components, lengths. Components: the globals (if any),
- * each process, each buffered channel. Slots are ordered by size within a
- * component so that natural alignment wastes little. NULL, with a message in
- * *why, if the vector would be longer than TS_MAX_BYTES. */
+/* Lays out the state vector and fills in the model's layout fields. Returns a shape with
+ * variables, slots, components and lengths, but no actions yet. The components are the globals
+ * (if any), each process and each buffered channel. Returns NULL, with a message in *why, if
+ * the vector would be longer than TS_MAX_BYTES. */
 struct ts_notes;
 struct ts_shape *ir_layout(struct ir_model *, const char **why);
 
-/* After it: where a use of a channel may meet a claim of another process, EXCLUSIVE asks. */
+/* After ir_layout(): wraps in EXCLUSIVE each use of a channel that may violate the `xr` or `xs`
+ * claim of another process. */
 void ir_exclude(struct ir_model *);
-/* Takes that back. */
+/* Undoes ir_add_exclusive_checks(). */
 void ir_include(struct ir_model *);
 
-/* The first half of it for a model with instances: which templates may sit in which
- * slot (process_slots.c); offsets are filled in by ir_layout(). */
+/* The first phase of ir_layout() for a model with instances: decides which templates may occupy
+ * each process slot (process_slots.c). It assigns no offsets. */
 void ir_live(struct ir_model *);
-/* The slots, variables and components of a model with instances (frames.c). False: too
- * many. */
+/* The slots, variables and components of a model with instances (frames.c). ir_frames() returns
+ * false if they exceed a limit. */
 struct ir_frames {
   struct ts_variable *variable;
   struct ts_slot *slot;
@@ -419,18 +415,18 @@ struct ir_frames {
 };
 bool ir_frames(struct ir_model *, struct ir_frames *);
 
-/* The notes of a shape that is being made; there are none before the first call. */
+/* The writable notes of a shape under construction. The first call creates them. */
 struct ts_notes *ir_notes(const struct ir_model *, struct ts_shape *);
 
-/* The shape's list of channels; marks the variables that belong to one. */
+/* Lists the channels in the shape's notes, and marks the variables that hold their contents. */
 struct ts_variable;
 void ir_channels(const struct ir_model *, struct ts_variable *, struct ts_shape *);
 
 /* File, line and column of the beginning of a span. */
 struct ts_place ir_place(struct span);
 
-/* Where field `field` of message `message` of a buffered channel is. Message 0 is the oldest;
- * cells beyond the count are zero. */
+/* The position in the state vector of one field of one buffered message. Message 0 is the
+ * oldest, and unused cells are zero. */
 struct ir_cell {
   uint32_t offset, slot;
 };
@@ -438,13 +434,15 @@ struct ir_cell ir_channel_cell(const struct ir_channel *, uint32_t message, uint
 
 /* ---- actions ---- */
 
-/* An action of the system: an edge, or a pair of edges that shake hands (sender
- * first). A synchronous system has one action per edge, which never fires alone,
- * and a last action without moves, the common step: its events are numbered by
- * choice, one per combination of an enabled edge of every process, and the edges
- * of an event are its inner steps. In a system with instances there is one action per
- * slot, template that may sit there, and edge; higher slots come first; a handshake is
- * identified by the sender's action and the choice. */
+/* An action consists of moves: one edge, or the two edges of a rendezvous, the sender's first.
+ *
+ * A synchronous system has one action per edge, which never fires alone, and a last action
+ * without moves: the common step. That has one event for each combination of one enabled edge
+ * per process, and these edges are the event's inner steps.
+ *
+ * A model with instances has one action per instance and edge, highest process slot first. Its
+ * rendezvous are identified by the sender's action and the event's choice.
+ */
 struct ir_move {
   const struct ir_process *process;
   const struct ir_edge *edge;
@@ -459,40 +457,41 @@ struct ir_action {
 struct ir_actions {
   uint32_t n;
   const struct ir_action *at;
-  const uint32_t *first; /* [p]: first action whose mover 0 is process p; n_processes + 1 */
+  /* by process: its first action (n_processes + 1); NULL with instances */
+  const uint32_t *first;
 };
 
-/* All actions in the order of events: by (first) process, then by its location,
- * then by its edge in the order of the text, then by the receiver's process and
- * edge. NULL with a message if there would be more than IR_MAX_ACTIONS. */
+/* ir_actions() lists the actions in the order of events: by first process, location and text
+ * order of the edge, then by the receiver's process and edge. It returns NULL, with a message
+ * in *why, if there would be more than IR_MAX_ACTIONS. */
 #define IR_MAX_ACTIONS (1u << 20)
 const struct ir_actions *ir_actions(const struct ir_model *, const char **why);
-/* The edges of a process by location; within one in the order of the text. */
+/* The edges of a process, sorted by location and then in the order of the text. */
 const struct ir_edge **ir_edges_in_order(struct arena *, const struct ir_process *);
-/* Where those of each location begin there; n_locations + 1. */
+/* By location: the index of its first edge in ir_edges_in_order(); n_locations + 1 entries. */
 const uint32_t *ir_edges_first(struct arena *, const struct ir_process *);
 
-/* Adds to the shape what actions mean: texts, read and write sets (of guard,
- * channel operation and effects, by slot; an index that is not constant reads or
- * writes the whole array), the bound on events of one state. */
+/* Adds the actions to the shape: their texts, their read and write sets, and a bound on the
+ * events of one state. An index that is not constant accesses the whole array. */
 void ir_access(const struct ir_model *, const struct ir_actions *, struct ts_shape *);
 
-/* Adds to the notes of the shape what explains its states (ts/describe/explain.h); the model
- * and its actions must outlive it. */
+/* Adds to the shape's notes the functions that explain its states (ts/describe/explain.h). The
+ * model and its actions must outlive the shape. */
 void ir_explain(const struct ir_model *, const struct ir_actions *, struct ts_shape *);
 
 /* The statement of an edge on one line. */
 const char *ir_edge_text(struct arena *, const struct ir_model *, const struct ir_edge *);
 
-/* Adds to the shape who moves from where and what that touches (ts/control.h), for partial
- * order reduction. Nothing where every step depends on every other one: in a synchronous
- * system, with priorities, and where it is looked at who moved last. */
+/* Adds to the shape the control flow and accesses that partial order reduction needs
+ * (ts/control.h). Adds nothing if all steps depend on each other: in a synchronous system, with
+ * priorities, or if the model reads `_last`. */
 void ir_control(const struct ir_model *, const struct ir_actions *, struct ts_shape *);
 
 /* True if a process other than the property has a committed location. */
 bool ir_has_committed(const struct ir_model *);
 
-/* False for files of the legacy rule, which need the exact results of all analyses. */
+/* True if analyses may give up when they cost too much. Files written with TS_MERGE_LEGACY need
+ * the exact results. */
 static inline bool ir_has_budgets(const struct ir_model *m) {
   return m->merging != TS_MERGE_LEGACY;
 }

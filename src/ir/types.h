@@ -1,6 +1,5 @@
-/* types.h - the parts of the checked model that edges are made of: types, variables, channels,
- * expressions, and what can be said of an expression before the model runs. Read ir.h first.
- */
+/* types.h - types, variables, channels and expressions of the IR, and static facts about
+ * expressions. Read ir.h first. */
 #ifndef CAIRN_IR_TYPES_H
 #define CAIRN_IR_TYPES_H
 
@@ -16,8 +15,8 @@ struct ir_type {
   const char *name; /* as the language names it */
   uint8_t bits;     /* 1 to 32 */
   bool is_signed;
-  bool is_channel;   /* values are numbers of channels; for people only */
-  uint32_t n_values; /* values[v]: the name of value v, or NULL; for people only */
+  bool is_channel;   /* the values are channel numbers; only for reports */
+  uint32_t n_values; /* values[v] is the name of value v, or NULL; only for reports */
   const char *const *values;
 };
 
@@ -29,20 +28,18 @@ struct ir_variable {
   const struct ir_type *type;
   uint32_t length; /* elements; 1 for a scalar */
   bool is_array;
-  const char *element;    /* an array's: see struct ts_variable */
+  const char *element;    /* arrays only: as in struct ts_variable */
   const uint32_t *extent; /* likewise */
-  bool is_const; /* never assigned, no part of the state vector, listed among the others:
-                  * an array is a table in the code; a scalar is folded and is here only
-                  * for its name */
+  /* never assigned, and not in the state vector. A constant array is a table in the code; a
+   * scalar is folded, and listed only for its name */
+  bool is_const;
   struct ir_process *owner;     /* NULL: global */
   const int32_t *initial;       /* length values, already in range; NULL: zeros */
-  const int32_t *plain_initial; /* the same as the front end has it, where `initial` is reduced
-                                 * (ir_unreduce()); NULL: it is not */
-  bool is_hidden; /* zero in every stored state: no event reads what another one wrote, see
-                   * ir_is_carried() */
+  const int32_t *plain_initial; /* `initial` before optimisation, or NULL if unchanged */
+  bool is_hidden;               /* zero in every stored state; see ir_is_carried() */
   /* filled by ir_layout(): */
   uint32_t offset, first_slot, variable;
-  uint32_t position; /* with instances: among the globals, or the variables of its owner */
+  uint32_t position; /* with instances: its index among the globals or its owner's variables */
 };
 
 struct ir_channel {
@@ -50,19 +47,18 @@ struct ir_channel {
   struct span span;
   uint32_t capacity; /* messages; 0: rendezvous */
   uint32_t n_fields;
-  const struct ir_type *const *field; /* NULL entries: untyped, values pass as they are */
+  const struct ir_type *const *field; /* a NULL entry is untyped: values pass unchanged */
   bool typed;
   uint32_t index; /* in model->channel */
-  /* Channels as values (Promela): numbers from 1, first the global channels in the
-   * order of model->channel, then those of the live processes in the order of their
-   * numbers. `owner` NULL: global; else each instance of the template has one, made
-   * with it. `handle`: the variable (or element) that is set to the number when the
-   * channel is made; NULL: none. */
+  /* In Promela, channels are values, numbered from 1: first the global ones in the order of
+   * model->channel, then those of the live processes by process number. Each instance of
+   * `owner` creates its own copy of the channel; a global channel has no owner. At creation,
+   * the number is assigned to an element of `handle`, unless that is NULL. */
   struct ir_process *owner;
   struct ir_variable *handle;
   uint32_t handle_element;
-  /* filled by ir_layout() if capacity > 0; offsets of an owned channel count from the
-   * beginning of its process's frame: */
+  /* Filled by ir_layout() if capacity > 0. The offsets of an owned channel are relative to the
+   * frame of its process. */
   uint32_t count_offset; /* number of messages, one or two bytes */
   uint32_t count_slot, count_bytes;
   uint32_t data_offset, data_slot; /* message m, field f: see ir_channel_cell() */
@@ -70,62 +66,54 @@ struct ir_channel {
 
 /* ---- expressions ---- */
 
-/* Values are 32-bit two's complement; overflow wraps.
+/* Values are 32-bit two's complement, and overflow wraps.
  *
- *  kind          operands            value
- *  CONST         value               value
- *  VARIABLE      variable            the scalar
- *  ELEMENT       variable, a         element a; out of range: model error
- *  AT            process, location   1 if the process is at the location, else 0
- *  COUNT         channel             messages in a buffered channel
- *  NOT NEG CPL   a                   !a  -a  ~a
- *  MUL ADD SUB   a, b
- *  DIV MOD       a, b                towards zero; b = 0: model error
- *  SHL SHR       a, b                b below 0 or above 31: model error; SHR keeps the sign
- *  LT .. NE      a, b                0 or 1
- *  AND OR IMPLY  a, b                0 or 1; b is evaluated only if a does not decide
- *  BAND BOR BXOR a, b                bitwise
- *  COND          a, b, c             a ? b : c
+ *   kind          operands           value
+ *   CONST         value              value
+ *   VARIABLE      variable           the scalar
+ *   ELEMENT       variable, a        element a; out of range: model error
+ *   AT            process, location  1 if the process is at the location, else 0
+ *   COUNT         channel            the number of messages in a buffered channel
+ *   NOT NEG CPL   a                  !a  -a  ~a
+ *   MUL ADD SUB   a, b
+ *   DIV MOD       a, b               towards zero; b = 0: model error
+ *   SHL SHR       a, b               b below 0 or above 31: model error; SHR keeps the sign
+ *   LT .. NE      a, b               0 or 1
+ *   AND OR IMPLY  a, b               0 or 1; b is evaluated only if a does not decide
+ *   BAND BOR BXOR a, b               bitwise
+ *   COND          a, b, c            a ? b : c
  *
- *  For languages with instances and channels as values. "Self" is the process that
- *  evaluates; a VARIABLE or ELEMENT of its own template is its own.
+ * The other kinds serve Promela. "Self" is the evaluating process, to which local variables
+ * refer. In FOREIGN, NUMBER, ALIVE and LOCATED, a NULL `a` stands for the first live instance
+ * of the template `process`.
  *
- *  CHECKED       a, value            a, which must be in 0 .. value - 1, else model error
- *  SELF          -                   own number
- *  LIVE          -                   number of live processes
- *  LAST          -                   number of the process that moved last (uses_last)
- *  FOREIGN       process, a, b       VARIABLE or ELEMENT b of process number a, which must
- *                                    be a live instance of the template, else model error;
- *                                    the index in b is evaluated by self; a NULL: the first
- *                                    live instance of the template
- *  NUMBER        process, a          the number of that process, a NULL as there; not live:
- *                                    model error
- *  ALIVE         process, a          1 if that process is a live instance, else 0
- *  LOCATED       process, a, location  1 if process number a (NULL: the first live instance)
- *                                    is an instance of the template at the location, else 0
- *  PLACE         a                   a number for the control location of process number a;
- *                                    0 if it is not live
- *  ENABLED       a                   1 if process number a has an executable edge, whatever
- *                                    its `provided` says
- *  STUCK         -                   1 if no process has an executable edge, those that ask for
- *                                    TIMEOUT taking it to be false; only asked from outside of
- *                                    processes, of models with instances
- *  NONPROGRESS   -                   1 if no process is at a location with IR_PROGRESS
- *  ACCEPTED      -                   1 if some process is at a location with IR_ACCEPTING
- *  PRIORITY      a                   of process number a (NULL: self)
- *  LENGTH ROOM   a                   messages in channel number a; free places there
- *                                    (a rendezvous channel has neither)
- *  POLL          operation           1 if the receive `operation` could be done now; one that
- *                                    keeps its message may not be on a rendezvous channel
- *  ELSE          -                   only as a guard: no edge of this location before this
- *                                    one is executable; a send of a handshake only if it
- *                                    finds a partner
- *  TIMEOUT       -                   no process has an executable edge (those that ask for
- *                                    TIMEOUT taking it to be false)
- *  MATCH DROP    a, -                only as values of a receive: see ir_operation
- *  C_EXPR        piece               the value of C text (ir/embedded.h)
- *  EXCLUSIVE     exclusion, a        a, the number of a channel that is used now; a model error
- *                                    if another process claims that use for itself
+ *   CHECKED       a, value           a; a model error unless 0 <= a < value
+ *   SELF          -                  the number of self (_pid)
+ *   LIVE          -                  the number of live processes (_nr_pr)
+ *   LAST          -                  the number of the process that moved last (_last)
+ *   FOREIGN       process, a, b      remote reference: VARIABLE or ELEMENT b of process a;
+ *                                    a model error unless that is a live instance of the
+ *                                    template. Self evaluates the index in b
+ *   NUMBER        process, a         the number of process a; not live: model error
+ *   ALIVE         process, a         1 if process a is a live instance of the template
+ *   LOCATED       process, a, location  1 if it is such an instance, and at the location
+ *   PC_VALUE      a                  a number for the location of process a; 0 if not live
+ *   ENABLED       a                  1 if process a has an executable edge, ignoring `provided`
+ *   STUCK         -                  like TIMEOUT, but evaluated outside any process
+ *   NONPROGRESS   -                  1 if no process is at a location with IR_PROGRESS
+ *   ACCEPTED      -                  1 if some process is at a location with IR_ACCEPTING
+ *   PRIORITY      a                  the priority of process a (NULL: self)
+ *   LENGTH        a                  the number of messages in channel a; 0 for a rendezvous
+ *   FREE_SPACE    a                  how many more messages fit into it; 0 for a rendezvous
+ *   POLL          operation          1 if the receive is executable; one that keeps its
+ *                                    message must not be on a rendezvous channel
+ *   ELSE          -                  only as a guard: 1 if no earlier edge of the location is
+ *                                    executable; a rendezvous send needs a partner for that
+ *   TIMEOUT       -                  1 if no process has an executable edge while TIMEOUT is 0
+ *   MATCH DROP    a, -               only as values of a receive: see ir_operation
+ *   C_EXPR        fragment           the value of embedded C (embedded.h)
+ *   EXCLUSIVE     exclusion, a       the channel number a; a model error if another process
+ *                                    has an `xr` or `xs` claim on this use
  */
 enum ir_expr_kind {
   IR_CONST,
@@ -185,13 +173,11 @@ struct ir_operation;
 struct ir_exclusion;
 struct ir_piece;
 
-/* Large models are mostly expressions: what no kind has together shares its room, so that
- * these parts are to be read only of a kind that has them. `a` and `b` are NULL where there is
- * none. */
+/* Large models consist mostly of expressions, so members that no kind uses together share a
+ * union. Read them only for a kind that has them. `a` and `b` are NULL where unused. */
 struct ir_expr {
   enum ir_expr_kind kind : 16;
-  bool
-      is_argument : 1; /* of an inline: the spans of expressions around it are not their text */
+  bool is_argument : 1; /* of an inline, so the spans of enclosing expressions do not show it */
   union {
     int32_t value;
     uint32_t location;
@@ -209,36 +195,40 @@ struct ir_expr {
   struct ir_expr *a, *b;
 };
 
-/* The third operand; NULL: there is none. */
+/* The third operand, or NULL. */
 static inline const struct ir_expr *ir_third(const struct ir_expr *e) {
   return e->kind == IR_COND ? e->c : NULL;
 }
 
-/* The operation that is asked about; NULL: none is. */
+/* The operation of a POLL, or NULL for other kinds. */
 static inline const struct ir_operation *ir_polled(const struct ir_expr *e) {
   return e->kind == IR_POLL ? e->operation : NULL;
 }
 
-/* Whether it holds for the expression, or for an operand of it, those of operands included.
- * What a POLL asks about is left to `holds`. */
+/* True if `holds` is true of the expression or of any subexpression. The operands of a POLL's
+ * operation are not visited; `holds` must handle them. */
 bool ir_any_part(const struct ir_expr *,
                  bool (*holds)(const struct ir_expr *, const void *context),
                  const void *context);
 
-/* Whether both are the same constant, variable, or sums and differences of these; of anything
- * else it says no. NULL is only the same as NULL. */
+/* True if both are the same constant, the same variable, or identical sums and differences of
+ * these. False for any other kind. NULL equals only NULL. */
 bool ir_same_sum(const struct ir_expr *, const struct ir_expr *);
 
-/* An operation on a channel given by its number. An edge has at most one, and whether it
- * can be done is part of the guard: a send needs room (with model->lossy it always can,
- * and the message is lost if there is none), on a rendezvous channel a partner; a receive
- * needs a first message (`random`: any, the first that fits) whose fields equal those of
- * the MATCH values (CONST ones too). The fields of other values are then assigned in
- * order (DROP: not at all), cut to the target's type; sent values are cut to the field's.
- * `sorted`: the message goes in front of the first greater one, fields compared in order, by
- * its values before they are cut; `keep`: the message stays. A number that is no channel, and
- * at a step another number of values than fields: model error. Where only asked whether it
- * could be done (guards, POLL), values too many are ignored. */
+/* A send or receive on a channel value. Its executability is part of the edge's guard.
+ *
+ * A send needs free space, or a partner on a rendezvous channel. With model->lossy, a send to a
+ * full channel is executable and loses the message. Values are truncated to the fields' types.
+ * A `sorted` send (!!) inserts before the first greater message, comparing fields in order with
+ * the untruncated values.
+ *
+ * A receive needs the first message to equal its MATCH and CONST values; a `random` one (??)
+ * takes the first message that does. The other fields are assigned in order, truncated to the
+ * targets' types, except that DROP discards its field. With `keep`, the message stays.
+ *
+ * An invalid channel number is a model error. So is executing an operation with the wrong
+ * number of values, whereas a test of executability (guard, POLL) ignores excess values.
+ */
 struct ir_operation {
   struct span span;
   struct ir_expr *channel;
@@ -247,33 +237,33 @@ struct ir_operation {
   struct ir_expr *const *value;
 };
 
-/* ---- what is known of an expression ---- */
+/* ---- static facts about expressions ---- */
 
-/* The value of an operator on constants (b is ignored where it has one operand). False: there
- * is none (division by zero, a shift by less than 0 or more than 31, no operator), so that it
- * must stay to be an error of the run. */
+/* Applies an operator to constants; a unary one ignores b. False if `kind` is no operator, or
+ * if the result is undefined (division by zero, a shift outside 0 to 31). The expression must
+ * then be kept, so that it fails at run time. */
 bool ir_fold(enum ir_expr_kind, int32_t a, int32_t b, int32_t *value);
 
-/* A type takes 1, 2 or 4 bytes in the vector. NULL: four. */
+/* The size of a type in the state vector: 1, 2 or 4 bytes. NULL counts as 4. */
 uint32_t ir_type_bytes(const struct ir_type *);
 
-/* The smallest and largest value an expression can have, from types alone; used
- * to leave out checks that cannot fail. */
+/* Bounds on the value of an expression, derived from types alone. They serve to omit checks
+ * that cannot fail. */
 struct ir_range {
   int32_t low, high;
 };
 struct ir_range ir_range(const struct ir_expr *);
-/* The same of an operator on operands with these values (b: the same as a where it has one). */
+/* The range of an operator's result. For a unary operator, pass `a` twice. */
 struct ir_range ir_range_of_operator(enum ir_expr_kind, struct ir_range a, struct ir_range b);
-/* Whether the exact result of the operator may need more than 32 bits. */
+/* True if the exact result of the outermost operator may need more than 32 bits. */
 bool ir_wraps(const struct ir_expr *);
-/* Whether evaluating it may be a model error. False is proved. */
+/* True if evaluation may raise a model error. When in doubt, the answer is true. */
 bool ir_may_fail(const struct ir_expr *);
-struct ir_range ir_type_range(const struct ir_type *); /* NULL: all of 32 bits */
+struct ir_range ir_type_range(const struct ir_type *); /* NULL: all 32-bit values */
 static inline uint32_t ir_type_bits(const struct ir_type *type) {
   return type == NULL ? 32 : type->bits;
 }
-/* A value as so many bits keep it, from 0 to 32. */
+/* Truncates a value to 0 to 32 bits, and extends the sign if is_signed. */
 int32_t ir_cut(int32_t value, uint32_t bits, bool is_signed);
 
 /* True if it contains an argument of an inline. */

@@ -1,9 +1,8 @@
-/* channels.c - what the door says of channels: their messages in terms of the model.
+/* channels.c - describes the channels in the shape, for reports.
  *
- * For people only. The list is in the order of the numbers of channels: those of the model
- * first, then for each place of a process those of every template that may sit there. Of
- * these only the ones of processes that live are there, so that a number is found by
- * counting.
+ * The list is in the order of channel numbers: the global channels, and then those of each
+ * instance by process slot. Only the channels of live processes exist in a state, so a channel
+ * number is resolved by counting those.
  */
 #include "ir/ir.h"
 
@@ -33,7 +32,7 @@ static const struct ts_field *fields_of(struct listing *l, const struct ir_chann
   return field;
 }
 
-/* `further`: how many slots after those that the channel's fields name. */
+/* `shift` is the distance in slots from the template's first instance to this one. */
 static void find_slots(struct listing *l, const struct ir_channel *c, uint32_t further,
                        struct ts_channel *out) {
   uint32_t *cells = ARENA_ARRAY(l->model->arena, c->n_fields, uint32_t);

@@ -1,12 +1,12 @@
-/* frames.c - the state vector of a model with instances.
+/* frames.c - lays out the state vector of a model with instances.
  *
- * The globals (with the number of live processes, where that varies, and the last
- * mover) come first, then each global buffered channel, then the process slots by
- * number. Every template has a frame, the same in each slot: the tag, if there are
- * any, its control location, its priority, its variables from the smallest to the
- * largest, and the buffered channels it makes. Frames of the templates that may sit in
- * one slot overlap. A variable of the door is made for each seat, and says when it is
- * there: as long as the tag has the seat's value, or else while that many processes live.
+ * The globals come first, with the count of live processes and `_last` if needed. Then come the
+ * global buffered channels, and then the process slots. Each template has a *frame*, which is
+ * the same in every slot: the tag (if any), priority, control location, variables from smallest
+ * to largest, and the buffered channels that it owns. The frames of one slot overlap.
+ *
+ * Each instance gets its own variables in the shape. They exist while the tag names its
+ * template or, in a slot with one instance, while enough processes are live.
  */
 #include "ir/ir.h"
 
@@ -31,7 +31,7 @@ struct frames {
     struct ts_component *at;
     uint32_t n, capacity;
   } components;
-  /* what is being placed */
+  /* the current position, and the existence condition of the variables being placed */
   uint64_t offset;
   uint32_t component, given, least, most;
   const char *prefix; /* of names */
@@ -58,6 +58,7 @@ static bool in_vector(const struct ir_variable *v) {
 
 /* ---- placing ---- */
 
+/* Appends a variable of n slots at the next aligned offset. */
 static struct ts_variable *place(struct frames *f, const char *name, const struct ir_type *type,
                                  uint32_t bits, uint32_t n, struct span span) {
   uint32_t bytes = bytes_of(bits), first = f->slots.n;
@@ -88,7 +89,7 @@ static void place_variable(struct frames *f, struct ir_variable *v) {
   if (v->element != NULL)
     x->element = arena_printf(f->arena, "%s%s", f->prefix, v->element);
   x->extent = v->extent;
-  if (v->is_hidden) /* its bytes are there, and zero */
+  if (v->is_hidden) /* it keeps its bytes, which are always zero */
     for (uint32_t i = 0; i < v->length; i++)
       f->slots.at[f->slots.n - 1 - i].bits = 0;
 }
@@ -128,7 +129,7 @@ static uint32_t channel_alignment(struct ir_channel *c) {
   return most;
 }
 
-/* Where the count is, from the beginning of the channel, in bytes and in slots. */
+/* Computes the offset and slot of the channel's message count. */
 static void find_count(struct ir_channel *c) {
   uint32_t before = 0, slots = 0;
   for (uint32_t k = 0; k < c->n_fields; k++)
@@ -232,7 +233,8 @@ static void place_own_channel(struct frames *f, struct ir_channel *c, uint64_t b
   place_channel(f, c);
 }
 
-/* The frame of p from `base` on; `first`: this seat is the one that p's fields tell of. */
+/* Places the frame of p at `base`. If this is p's `first` instance, fills in p's layout
+ * fields. */
 static void place_frame(struct frames *f, struct ir_process *p, uint64_t base, bool first,
                         const char *name) {
   const struct ir_model *m = f->model;
@@ -329,15 +331,15 @@ static void place_slot(struct frames *f, uint32_t number, bool *seen) {
                   first, base);
 }
 
-/* The slots from this one on are not part of the vector. */
+/* Discounts the instances of the process slots from `first` on, which are being dropped. */
 static void drop_seats(struct ir_model *m, uint32_t first) {
   for (uint32_t i = first; i < m->n_slots; i++)
     for (uint32_t k = 0; k < m->slot[i].n_seats; k++)
       m->slot[i].seat[k].process->n_seats--;
 }
 
-/* Slots that would make the vector too long are left out: a `run` that needs one has
- * reached a limit. */
+/* Drops the process slots that would make the vector too long; a `run` that needs one reaches a
+ * limit. False if even the initial processes do not fit. */
 static bool place_slots(struct frames *f) {
   struct ir_model *m = f->model;
   bool *seen = ARENA_ARRAY(f->arena, m->n_processes, bool);

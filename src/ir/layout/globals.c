@@ -1,9 +1,9 @@
-/* globals.c - global variables of which more is known than that anybody may write them.
+/* globals.c - finds the globals whose values spawn_walk.c can track.
  *
- * Following one process (spawn_walk.c), the value of a global is lost as soon as others move.
- * Two kinds keep it. A global that only one instance of the whole system ever writes is as good
- * as its own. A global to which everybody assigns the same constant has that value from the
- * first write on: `!started -> started = true; run P()` in a loop runs P once.
+ * That analysis follows one process, so it normally loses a global's value as soon as another
+ * process moves. Two kinds of global are exceptions. A *private* one is written by a single
+ * process, and so behaves like a local. A *settled* one is only ever assigned one constant, and
+ * keeps it after the first write: `!started -> started = true; run P()` in a loop runs P once.
  */
 #include "ir/layout/spawn_walk.h"
 
@@ -12,7 +12,7 @@
 struct writers { /* of one global */
   struct ir_variable *variable;
   const struct ir_process *only;
-  bool several, varies; /* templates; values */
+  bool several, varies; /* written by several templates; with different values */
   bool written;
   int32_t value;
 };
@@ -30,7 +30,7 @@ static struct writers *writers_of(const struct scan *s, const struct ir_expr *ta
                                                                             : NULL;
 }
 
-/* `value` NULL: any. */
+/* Records a write. A NULL `value` is unknown. */
 static void note(const struct scan *s, const struct ir_process *p, const struct ir_expr *target,
                  const struct ir_expr *value) {
   struct writers *w = writers_of(s, target);

@@ -1,9 +1,8 @@
-/* instance_constants.c - what an instance of a template knows of itself permanently.
+/* instance_constants.c - the values that are constant for the lifetime of an instance.
  *
- * Its number, and the values of own scalars that nobody writes once it was made: above all
- * channels and places of arrays that were given as parameters. The values follow from what
- * whoever runs it gives to it (process_slots.c), and from what it does to itself when it is
- * made.
+ * These are its process number and the local scalars that are never written after its creation,
+ * typically channels and array indices passed as parameters. Their values follow from the
+ * arguments of `run` (process_slots.c) and from the template's start effects.
  */
 #include "ir/model/static_value.h"
 
@@ -13,11 +12,11 @@
 
 struct value_births {
   const struct ir_model *model;
-  bool **written;           /* by template and variable, once it was made */
-  struct ir_value ***value; /* by slot and seat; NULL: not worked out yet */
+  bool **written;           /* by template and variable: written after creation */
+  struct ir_value ***value; /* by process slot and instance; NULL: not yet computed */
 };
 
-/* Who asks: for the leaves. */
+/* The context of leaf(): the evaluating instance. */
 struct asking {
   const struct ir_process *process;
   const struct ir_value *value; /* of its variables */
@@ -89,7 +88,7 @@ static struct ir_value leaf(const void *context, const struct ir_expr *e) {
   return i < a->process->n_variables ? a->value[i] : ir_unknown;
 }
 
-/* Numbers of own channels depend on who lives. */
+/* The numbers of local channels depend on which processes are live. */
 static void forget_handles(const struct ir_model *m, const struct ir_process *p,
                            struct ir_value *value) {
   for (uint32_t c = 0; c < m->n_channels; c++) {
@@ -112,8 +111,8 @@ static void begin(const struct ir_seat *seat, struct ir_value *value) {
   }
 }
 
-/* Begins with what is given and initial, does what the instance does to itself, and forgets
- * what changes later. */
+/* Computes the constants of an instance: starts from its arguments and initial values, applies
+ * the start effects, and forgets the variables that are written later. */
 static struct ir_value *give_birth(const struct value_births *b, const struct ir_seat *seat,
                                    uint32_t number) {
   const struct ir_process *p = seat->process;

@@ -1,14 +1,13 @@
-/* layout.c - where every variable lives in the state vector.
+/* layout.c - lays out the state vector and creates the shape.
  *
- * The vector is cut into components: the globals, each process (its control
- * location and its variables), each buffered channel. A component begins at the
- * alignment of its largest slot and holds its slots from the largest to the
- * smallest, so that they are naturally aligned without holes inside. Channels
- * are laid out by column (all first fields, then all second fields …): removing
- * the oldest message is one move of bytes per column.
+ * Models with instances are laid out by frames.c, and all others here. The components are the
+ * globals, each process (its control location and variables) and each buffered channel. A
+ * component is aligned for its largest slot and holds its slots from largest to smallest, so it
+ * needs no padding inside. Channels are stored by column (all first fields, then all second
+ * fields), so removing the oldest message is one memmove per column.
  *
- * Everything that is counted here is counted in 64 bits: sizes come from the
- * user's text, and a vector that is too long must be refused, not wrapped.
+ * Sizes come from the user's text. They are counted in 64 bits, so that an overlong vector is
+ * refused and does not wrap.
  */
 #include "ir/ir.h"
 
@@ -46,8 +45,7 @@ static uint32_t bytes_of_bits(uint32_t bits) {
   return bits <= 8 ? 1 : bits <= 16 ? 2 : 4;
 }
 
-/* Slots and variables of the whole model; false if there are more than a vector
- * of the longest length can have. */
+/* Counts the slots, variables and components. False if no state vector can hold them. */
 static bool count_all(const struct ir_model *m, uint64_t *slots, uint64_t *variables,
                       uint64_t *components) {
   *slots = *variables = 0;
@@ -79,7 +77,7 @@ static bool count_all(const struct ir_model *m, uint64_t *slots, uint64_t *varia
 
 /* ---- placing ---- */
 
-/* Room for `n` slots of one variable at the next free bytes. */
+/* Appends a variable of n slots at the next free byte. */
 static struct ts_variable *place_variable(struct layout *l, const char *name,
                                           const struct ir_type *type, uint32_t bits, uint32_t n,
                                           struct span span) {
@@ -212,7 +210,7 @@ static const struct ts_measure *measures(struct layout *l) {
   for (uint32_t i = 0; i < m->n_measures; i++) {
     struct ir_range range = ir_range(m->measure[i].value);
     at[i] = (struct ts_measure){m->measure[i].text, range.low, range.high};
-    if (at[i].least > 0) /* what cannot be worked out is 0 */
+    if (at[i].least > 0) /* a measure that cannot be evaluated is 0 */
       at[i].least = 0;
     if (at[i].most < 0)
       at[i].most = 0;

@@ -1,26 +1,26 @@
-/* process_slots.c - which processes may live at once, and where.
+/* process_slots.c - bounds the number of live processes, and assigns templates to process
+ * slots.
  *
- * A process has the number of the free place above the others, and place n of the
- * vector holds process n. So that the vector is no longer than it must be, this
- * works out an upper bound on the templates that may ever sit in each slot, from
- * what one instance of each template runs (spawn_walk.c) and how many instances there are.
+ * Process n occupies process slot n. To keep the vector short, this pass over-approximates the
+ * templates that may occupy each slot. It uses what one instance of each template may run
+ * (spawn_walk.c), and how many instances there may be.
  *
- * Where that bound is large, only some places are laid out at first (most_slots is how many
- * there may be); the search begins again with more when a process finds no place.
+ * If one process runs all others before any can end, the k-th `run` fills a known slot.
+ * Otherwise any template that is ever run may occupy any slot above the last initial process
+ * that cannot end.
  *
- * The order matters too: where one process runs all others before anything can end,
- * the template of each slot is known. Else each slot above the last initial process
- * that cannot end may have whatever is run somewhere.
+ * If the bound (max_slots) is large, only some slots are laid out at first. The search restarts
+ * with more when a `run` finds no free slot.
  */
 #include "ir/layout/spawn_walk.h"
 
-#define PLACES_FEW   40u /* beyond the initial processes: all are laid out at once; */
-#define PLACES_FIRST 8u  /* else that many, and more when they are needed */
+#define PLACES_FEW   40u /* up to this many beyond the initial processes are all laid out */
+#define PLACES_FIRST 8u  /* otherwise this many at first */
 
 struct living {
   struct ir_model *model;
   struct follow **follow; /* by template */
-  uint32_t *instances;    /* by template: the most that are ever made */
+  uint32_t *instances;    /* by template: bound on the instances ever created */
   uint8_t *run;           /* by template: some process may run it */
   uint32_t total;
 };
@@ -29,6 +29,7 @@ static uint32_t bounded_add(uint64_t a, uint64_t b) {
   return a + b > IR_MAX_LIVE ? IR_MAX_LIVE : (uint32_t)(a + b);
 }
 
+/* Iterates the bounds on instances to a fixed point. They saturate at IR_MAX_LIVE. */
 static void count_instances(struct living *l) {
   struct ir_model *m = l->model;
   uint32_t n = m->n_processes;
@@ -63,8 +64,8 @@ static void add_seat(struct ir_model *m, uint32_t slot, struct ir_process *p,
   p->n_seats++;
 }
 
-/* The only instance that runs others, if no process can end before it has run the last
- * one; then its run number k goes to slot n_active + k. UINT32_MAX: there is none. */
+/* The template of the only instance that runs others, provided that no process can end before
+ * its last `run`. Its k-th `run` then fills slot n_active + k. UINT32_MAX if there is none. */
 static uint32_t only_runner(const struct living *l) {
   const struct ir_model *m = l->model;
   uint32_t runner = UINT32_MAX, instances = 0, place = 0;
@@ -100,7 +101,7 @@ static void seat_in_order(const struct living *l, uint32_t runner) {
         add_seat(m, m->n_active + k, m->process[q], f->run[k].argument[q]);
 }
 
-/* What every run of template q gives it; NULL: not known. */
+/* The arguments on which all `run`s of template q agree, or NULL if nothing is known. */
 static const struct ir_value *always_given(const struct living *l, uint32_t q) {
   const struct ir_model *m = l->model;
   struct ir_value *all = NULL;
@@ -132,9 +133,9 @@ static void seat_anywhere(const struct living *l) {
   }
 }
 
-/* How many places there are at first. A bound that was found is often reached, and a few places
- * cost little; but where there may be any number of processes, most models use few places, and
- * every state would take what the longest one needs while it is computed with. */
+/* The number of process slots to lay out at first. A small bound is often reached, and costs
+ * little. Under a large one, most models use few slots, yet every row would have the size of
+ * the longest state. */
 static uint32_t first_places(const struct ir_model *m) {
   return m->most_slots <= m->n_active + PLACES_FEW ? m->most_slots : m->n_active + PLACES_FIRST;
 }

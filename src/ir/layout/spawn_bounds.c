@@ -1,10 +1,8 @@
-/* spawn_bounds.c - what the control graph of a template says about what it runs.
+/* spawn_bounds.c - bounds on the processes that a template runs, from its control graph alone.
  *
- * Without a look at any value: an edge that is on no cycle is taken at most once by each
- * instance, so a template that is run on such edges only is run at most as often as they
- * follow each other on one path. The strongly connected components are numbered
- * so that each edge between two leads to the smaller number: one pass in that order
- * finds the longest paths.
+ * An instance takes an edge that is on no cycle at most once. If all `run`s of a template are
+ * on such edges, the longest path bounds their number. Edges between strongly connected
+ * components lead to smaller numbers, so one pass in ascending order finds the longest paths.
  */
 #include "ir/layout/spawn_bounds.h"
 
@@ -22,8 +20,7 @@ static void groups(const struct ir_model *m, struct control *c) {
                           p->initial, c->group);
 }
 
-/* Edges by the component where they begin, smallest first; those that control never reaches
- * are left out. */
+/* The *n reachable edges, sorted by the component of their source. */
 static const struct ir_edge **in_order(const struct ir_model *m, const struct control *c,
                                        uint32_t *n) {
   const struct ir_process *p = c->process;
@@ -48,7 +45,8 @@ static uint32_t runs_on(const struct ir_edge *e, const struct ir_process *child)
   return n;
 }
 
-/* Most instances of `child` that are run on one path from each component on. */
+/* The largest number of `run`s of `child` on one path. `best` is scratch space, by
+ * component. */
 static uint32_t longest(const struct control *c, const struct ir_edge *const *edge, uint32_t n,
                         const struct ir_process *child, uint32_t *best) {
   memset(best, 0, c->n_groups * sizeof *best);

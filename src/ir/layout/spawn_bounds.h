@@ -1,5 +1,5 @@
-/* spawn_bounds.h - what the control graph of a template says about what it runs. Private to
- * this folder. */
+/* spawn_bounds.h - bounds on the processes that a template runs, from its control graph
+ * alone. */
 #ifndef CAIRN_IR_LAYOUT_SPAWN_BOUNDS_H
 #define CAIRN_IR_LAYOUT_SPAWN_BOUNDS_H
 
@@ -7,18 +7,20 @@
 
 struct control {
   const struct ir_process *process;
-  const struct ir_edge **edge; /* by location, */
-  const uint32_t *first;       /* where those of each location begin; n_locations + 1 */
-  uint32_t *group; /* by location: its strongly connected component; edges that leave
-                    * one lead to components of smaller numbers */
+  const struct ir_edge **edge; /* sorted by location */
+  const uint32_t *first;       /* by location: its first edge; n_locations + 1 */
+  /* by location: its strongly connected component. Edges between components lead to smaller
+   * numbers */
+  uint32_t *group;
   uint32_t n_groups;
-  bool *runs;     /* by component: an edge that runs a process can be reached from there */
-  bool can_end;   /* control can get from the beginning to an end */
-  uint32_t *most; /* by template: instance of it that one instance of this one runs at most, or
-                   * IR_MAX_LIVE where a cycle of control runs it */
+  bool *runs;   /* by component: a `run` is reachable from it */
+  bool can_end; /* an IR_ENDS edge is reachable */
+  /* by template: how many of its instances one process may run; IR_MAX_LIVE if the `run` is on
+   * a cycle */
+  uint32_t *most;
 };
 
-/* In the arena of the model. */
+/* The result is in the model's arena. */
 struct control *control_of(const struct ir_model *, const struct ir_process *);
 
 #endif

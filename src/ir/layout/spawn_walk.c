@@ -1,13 +1,13 @@
-/* spawn_walk.c - what one process runs, found by following its control.
+/* spawn_walk.c - the processes that one instance runs, found by abstract interpretation.
  *
- * Control is followed with the values of the process's own variables and of globals that it can
- * trust (globals.c), as far as they are known: constants, and what is computed from known
- * ones. All else is unknown, and an unknown condition goes both ways. That is an abstract
- * interpretation of one process (every real run of it is among those followed), so
- * `do :: i < 7 -> run P(i); i++ …` is known to run seven. Only values that conditions or
- * arguments on the way to a run depend on are kept, and only places from which a run can be
- * reached are followed. If that takes too long or does not end, the control graph still bounds
- * what no cycle runs (spawn_bounds.c).
+ * The walk explores one process alone. It tracks the values of its locals and of some globals
+ * (globals.c), as far as they follow from constants. All other values are unknown, and an
+ * unknown condition takes both branches. Every real execution is therefore covered, and `do ::
+ * i < 7 -> run P(i); i++ …` is found to run seven processes.
+ *
+ * Only variables that affect guards or arguments on a path to a `run` are tracked, and only
+ * locations that can reach a `run` are explored. If the walk gives up, the control graph still
+ * bounds the `run`s that are on no cycle (spawn_bounds.c).
  */
 #include "ir/layout/spawn_walk.h"
 
@@ -15,14 +15,14 @@
 
 #include <string.h>
 
-#define FOLLOW_NODES  16000u     /* states of one process that are followed, */
-#define FOLLOW_VALUES (1u << 18) /* and values in them */
+#define FOLLOW_NODES  16000u     /* limit on the abstract states of one process */
+#define FOLLOW_VALUES (1u << 18) /* limit on the values in all of them */
 
-struct node { /* one process: where it is, how many it has run, what it knows */
+struct node { /* an abstract state: location, `run`s so far, tracked values */
   uint32_t location, runs;
-  bool free;     /* others may have moved since the first run */
-  uint32_t done; /* the value of `free` that it was followed with, plus one */
-  uint32_t from; /* the node before it; itself: none */
+  bool free;     /* other processes may have moved since the first `run` */
+  uint32_t done; /* 1 + `interleaved` at its last expansion, or 0 */
+  uint32_t from; /* its parent; the root is its own */
   struct ir_value *value;
 };
 
@@ -38,7 +38,7 @@ struct way {
     struct node *at;
     uint32_t n, capacity;
   } nodes;
-  uint32_t *table, table_size; /* of nodes, by hash; node + 1 */
+  uint32_t *table, table_size; /* hash table of node + 1 */
 };
 
 /* ---- what is tracked ---- */
@@ -50,7 +50,7 @@ static uint32_t index_of(const struct way *w, const struct ir_variable *v) {
   return i;
 }
 
-/* Variables that another process writes, by a reference into this one, are never known. */
+/* True if another process may write the local, by a remote reference or a C pointer. */
 static bool is_foreign(const struct ir_model *m, const struct ir_variable *v) {
   for (uint32_t i = 0; m->embedded != NULL && i < m->embedded->views.n; i++)
     if (m->embedded->views.at[i]->variable == v && m->embedded->views.at[i]->escapes)
@@ -93,7 +93,7 @@ static bool leads_on(const struct way *w, uint32_t location) {
   return w->control->runs[w->control->group[location]];
 }
 
-/* Whatever conditions and arguments look at, and what that is computed from. */
+/* Tracks the variables that guards and `run` arguments read, and those that they depend on. */
 static void find_tracked(struct way *w, const struct follow_globals *globals) {
   const struct control *c = w->control;
   w->tracked = ARENA_ARRAY(w->arena, w->process->n_variables + (size_t)w->model->n_globals,
@@ -165,8 +165,8 @@ static bool is_alike(const struct way *w, const struct node *a, const struct nod
   return true;
 }
 
-/* Whether the process has been in the same state with fewer runs on the way here: then it can
- * go round for as long as it likes. */
+/* True if an ancestor is the same state with fewer `run`s. The process can then repeat the
+ * cycle any number of times. */
 static bool goes_round(const struct way *w, const struct node *n) {
   uint32_t i = n->from;
   while (!(w->nodes.at[i].runs < n->runs && is_alike(w, &w->nodes.at[i], n))) {
@@ -177,7 +177,7 @@ static bool goes_round(const struct way *w, const struct node *n) {
   return true;
 }
 
-/* Makes the table of nodes twice as large. */
+/* Doubles the hash table. */
 static void grow_table(struct way *w) {
   w->table_size = w->table_size == 0 ? 64 : 2 * w->table_size;
   w->table = ARENA_ARRAY(w->arena, w->table_size, uint32_t);
@@ -304,7 +304,7 @@ static void follow_edge(struct way *w, uint32_t number, const struct node *from,
     add_node(w, &n);
 }
 
-/* Others can move when control is given away; within a sequence that may block as well. */
+/* True if the process may block here, which lets others move even within an atomic sequence. */
 static bool may_block(const struct way *w, const struct node *n) {
   const struct control *c = w->control;
   if (w->process->provided != NULL)
@@ -324,11 +324,11 @@ static bool may_block(const struct way *w, const struct node *n) {
   return true;
 }
 
-/* ---- all of it ---- */
+/* ---- the walk ---- */
 
 static struct ir_value begins_with(const struct way *w, const struct ir_variable *v) {
   struct ir_value initial = value_known(v->initial != NULL ? v->initial[0] : 0);
-  if (v->owner == NULL) { /* private globals begin as they are declared */
+  if (v->owner == NULL) { /* a private global starts with its declared value */
     for (uint32_t i = 0; i < w->model->n_active; i++)
       if (w->model->active[i] == w->process)
         return initial;
@@ -351,7 +351,7 @@ static void first_node(struct way *w, const struct follow_globals *globals) {
   n.value = ARENA_ARRAY(w->arena, w->n_tracked, struct ir_value);
   for (uint32_t i = 0; i < w->n_tracked; i++)
     n.value[i] = begins_with(w, w->tracked[i]);
-  for (uint32_t i = 0; i < globals->n; i++) /* settled ones may have been written before */
+  for (uint32_t i = 0; i < globals->n; i++) /* a settled global may already be written */
     if (globals->at[i].owner == NULL && index_of(w, globals->at[i].variable) < w->n_tracked)
       n.value[index_of(w, globals->at[i].variable)] = ir_unknown;
   add_node(w, &n);
@@ -376,7 +376,7 @@ static void follow_nodes(struct way *w) {
   }
 }
 
-/* Of both bounds the smaller one. */
+/* Takes the smaller of the bounds from the walk and from the control graph. */
 static void bound_runs(struct follow *f, const struct ir_model *m) {
   for (uint32_t q = 0; q < m->n_processes; q++) {
     uint32_t seen = 0;

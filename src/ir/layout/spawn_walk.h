@@ -1,17 +1,15 @@
-/* spawn_walk.h - what one process runs, found by following its control. Private to this folder.
- */
+/* spawn_walk.h - the processes that one instance runs, found by abstract interpretation. */
 #ifndef CAIRN_IR_LAYOUT_SPAWN_WALK_H
 #define CAIRN_IR_LAYOUT_SPAWN_WALK_H
 
 #include "ir/layout/spawn_bounds.h"
 #include "ir/model/static_value.h"
 
-/* Globals of which more is known than that anybody may write them:
- * private ones are written by one template only, of which there is one instance; of settled
- * ones every write gives the same constant, so that it stays once it was seen. */
+/* A global whose value can be tracked. A private one is written by only one process. A settled
+ * one is only ever assigned one constant, so it keeps that value once it has it. */
 struct follow_global {
   struct ir_variable *variable;
-  const struct ir_process *owner; /* the only one that writes it; NULL: settled */
+  const struct ir_process *owner; /* its only writer; NULL if it is settled */
 };
 
 struct follow_globals {
@@ -19,26 +17,28 @@ struct follow_globals {
   uint32_t n, capacity;
 };
 
-/* Those of the model (globals.c). */
+/* Finds the trackable globals of a model (globals.c). */
 struct follow_globals *follow_globals(const struct ir_model *);
 
+/* What one instance of a template may run. */
 struct follow {
   const struct control *control;
-  bool any;      /* it runs something */
-  bool endless;  /* gave up: what follows `apart` is not known */
-  bool apart;    /* a run may come when others have moved since the first one */
-  uint32_t most; /* runs on one path */
+  bool any;      /* a `run` is reachable */
+  bool endless;  /* the analysis gave up, so the next three members are incomplete */
+  bool apart;    /* other processes may move between the first `run` and a later one */
+  uint32_t most; /* bound on the `run`s of one path */
   struct follow_run {
-    bool *may_be;               /* by template: this run may be of it, */
-    struct ir_value **argument; /* and what it is then given, if always the same */
-  } * run;      /* by its number on a path, IR_MAX_LIVE of them; may_be NULL: there is none */
-  uint32_t *of; /* by template: most instances of it that one instance runs */
+    bool *may_be;               /* by template: this `run` may start it */
+    struct ir_value **argument; /* by template: the arguments, where they are constant */
+  } * run;      /* the k-th `run` of a path, for k < IR_MAX_LIVE; may_be is NULL if none */
+  uint32_t *of; /* by template: how many of its instances one process may run */
 };
 
 struct follow *follow_process(const struct ir_model *, const struct ir_process *,
                               const struct follow_globals *);
 
-/* What is known of parameters in both cases; *all NULL: there was none so far. */
+/* Joins the n values of `one` into *all: those that differ become unknown. If *all is NULL, it
+ * becomes a copy of `one`. */
 void follow_join(struct arena *, struct ir_value **all, const struct ir_value *one, uint32_t n);
 
 #endif

@@ -1,10 +1,9 @@
-/* actions.c - which edges, and which pairs of edges, are the system's actions.
+/* actions.c - lists the actions of a model.
  *
- * Every edge of a process is an action, except those on rendezvous channels: each
- * pair of a sender and a receiver in different processes is one. Pairs of which
- * only one side is at a committed location can never move together and are
- * left out. The numbering ascends the way the generated code looks for events, so
- * that the order of events needs no sorting.
+ * Every edge is an action, except on a rendezvous channel, where each pair of a sender and a
+ * receiver in different processes is one. A pair with only one side at a committed location can
+ * never fire and is omitted. Actions are numbered in the order in which the generated code
+ * tries them, so events need no sorting. Models with instances form no pairs here; see ir.h.
  */
 #include "ir/ir.h"
 
@@ -96,7 +95,7 @@ const uint32_t *ir_edges_first(struct arena *arena, const struct ir_process *p) 
   return first;
 }
 
-/* One pass; false as soon as there are too many. */
+/* Counts the actions, and also stores them if b->action is set. False if there are too many. */
 static bool add_all(struct builder *b, const struct ir_edge ***sorted, uint32_t *first) {
   const struct ir_model *m = b->model;
   b->n_actions = b->n_moves = 0;
@@ -123,7 +122,7 @@ static struct ir_actions *too_many(const struct ir_model *m, const char **why) {
   return NULL;
 }
 
-/* Each edge of each seat, the highest slot first. */
+/* One action per edge of each instance, highest process slot first. */
 static const struct ir_actions *seat_actions(const struct ir_model *m, const char **why) {
   uint64_t n = 0;
   for (uint32_t i = 0; i < m->n_slots; i++)

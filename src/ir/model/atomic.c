@@ -5,7 +5,7 @@
 
 /* Marks every location from which a marked one is reached without giving up control. */
 static bool *spread_back(struct arena *arena, const struct ir_process *p, bool *marked) {
-  uint32_t *into = ARENA_ARRAY(arena, p->n_locations, uint32_t); /* lists of edges, from 1 */
+  uint32_t *into = ARENA_ARRAY(arena, p->n_locations, uint32_t); /* linked lists of edge + 1 */
   uint32_t *next = ARENA_ARRAY(arena, p->n_edges, uint32_t);
   uint32_t *open = ARENA_ARRAY(arena, p->n_locations, uint32_t), n = 0;
   for (uint32_t k = 0; k < p->n_edges; k++)
@@ -103,7 +103,7 @@ const bool *atomic_may_approach(const struct ir_model *m, const struct ir_proces
 const bool **atomic_may_never_end(const struct ir_model *m) {
   const bool **endless = ARENA_ARRAY(m->arena, m->n_processes, const bool *);
   bool **meets = ARENA_ARRAY(m->arena, m->n_processes, bool *);
-  bool receivers = false; /* one may loop, or pass control on */
+  bool receivers = false; /* a receiver may loop, or pass control on */
   for (uint32_t i = 0; i < m->n_processes; i++) {
     const struct ir_process *p = m->process[i];
     endless[i] = atomic_may_loop(m, p);

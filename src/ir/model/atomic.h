@@ -17,14 +17,15 @@ static inline bool atomic_continues(const struct ir_process *p, const struct ir_
  * do not count: an endless d_step is a model error. */
 const bool *atomic_may_loop(const struct ir_model *, const struct ir_process *);
 
-/* By template: the same, or the sequence may hand control to receivers that keep it forever. */
+/* Like atomic_may_loop(), by template and location. Also true where a sequence may pass control
+ * to receivers that keep it forever. */
 const bool **atomic_may_never_end(const struct ir_model *);
 
 /* True where a sequence may end at a location from which a rendezvous is possible. */
 const bool *atomic_may_approach(const struct ir_model *, const struct ir_process *);
 
-/* True where the process may be in a stored state: it begins there, gives up control on the way
- * there, or may block there within a sequence. */
+/* True where the process may be in a stored state: it starts there, gives up control on an edge
+ * that leads there, or may block there within a sequence. */
 const bool *atomic_may_rest(const struct ir_model *, const struct ir_process *);
 
 #endif

@@ -1,7 +1,6 @@
-/* expr_text.c - expressions in the notation of C, for messages.
+/* expr_text.c - prints expressions in the notation of C, for messages.
  *
- * Brackets are set only where C's precedence needs them. The text is cut beyond
- * TEXT_MOST bytes: it is for people.
+ * Parentheses appear only where precedence needs them. The text is truncated at TEXT_MAX bytes.
  */
 #include "ir/ir.h"
 
@@ -14,7 +13,7 @@ struct writer {
   struct arena *arena;
   char *at;
   uint32_t n, capacity;
-  bool is_inlined; /* it stands in for source text: plain local names, symbolic constants */
+  bool is_inlined; /* replaces source text: unqualified locals, symbolic constants */
 };
 
 struct operator_text {
@@ -115,7 +114,7 @@ static void put_call(struct writer *w, const char *name, const struct ir_expr *a
   put(w, ")");
 }
 
-/* What only some languages have: as the text has it, or a name that says what it is. */
+/* Prints a Promela-only kind: its source text if there is any, or else a descriptive name. */
 static void put_special(struct writer *w, const struct ir_expr *e) {
   static const char *const name[] = {
       [IR_LIVE] = "processes",    [IR_LAST] = "last",         [IR_PLACE] = "place",

@@ -1,10 +1,9 @@
-/* fold.c - operators on constants: the one place that says what they give.
+/* fold.c - constant folding, which defines the meaning of each operator.
  *
- * Front ends fold with it, the passes that follow a process work values out with it, and
- * the generated code (native/emit/common/expr.c) does the same at run time: 32 bits, two's
- * complement, overflow wraps. The two divisions that a processor refuses are the smallest
- * number by -1, which wraps to itself with remainder 0, and division by zero, which is a model
- * error and so has no value; nor has a shift by less than 0 or more than 31.
+ * Front ends and static analyses use it, and the generated code (native/emit/common/expr.c)
+ * must agree with it. Arithmetic is 32-bit two's complement and wraps, so INT32_MIN / -1 is
+ * INT32_MIN with remainder 0. Division by zero and shifts outside 0 to 31 are model errors and
+ * have no value.
  */
 #include "ir/ir.h"
 

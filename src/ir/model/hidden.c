@@ -1,14 +1,13 @@
-/* hidden.c - whether the value of a global passes from one stored state to the next.
+/* hidden.c - decides whether a global carries a value from one stored state to the next.
  *
- * A variable that the model calls hidden may be left out of the state only if that cannot
- * be noticed: no event reads a value that it has not written itself. The analysis follows
- * each process from every location where an event may begin, and on along the edges that
- * keep control, for as long as the variable still has the value of an earlier event. A read
- * on such a way means that the value is carried from state to state. The elements of an
- * array are looked at one by one.
+ * A `hidden` variable may be left out of the state only if no event reads a value that it has
+ * not written itself. The analysis starts at every location where an event may begin, and
+ * follows edges for as long as the variable is *stale*, that is, holds the value of an earlier
+ * event. A read on such a path means that the value is carried. Array elements are analysed
+ * separately.
  *
- * What is in doubt counts as carried. Only `v = v + 1` and its like are no read: nobody
- * learns the value by them, and the new one is as unknown as the old one.
+ * When in doubt, a value counts as carried. An update such as `v = v + 1` is not a read: it
+ * reveals nothing, and leaves the variable stale.
  */
 #include "ir/ir.h"
 
@@ -20,7 +19,7 @@ struct question {
   int32_t element;
 };
 
-/* The expression is the element itself, whatever its value. */
+/* True if the expression certainly denotes the queried element. */
 static bool is_it(const struct question *q, const struct ir_expr *e) {
   if (e == NULL || e->variable != q->variable)
     return false;
@@ -45,7 +44,7 @@ static bool reads(const struct question *q, const struct ir_expr *e) {
   return ir_any_part(e, part_reads, q);
 }
 
-/* Of a target only the index is read. */
+/* An assignment target reads only its indices. */
 static bool target_reads(const struct question *q, const struct ir_expr *e) {
   return e != NULL && (reads(q, e->a) || (e->kind == IR_FOREIGN && reads(q, e->b)));
 }
@@ -77,7 +76,7 @@ static bool part_may_fail(const struct ir_expr *e, const void *none) {
   return !plain;
 }
 
-/* Whether the value can be computed from any operands. */
+/* True if the expression has a value whatever its variables hold. */
 static bool never_fails(const struct ir_expr *e) {
   return !ir_any_part(e, part_may_fail, NULL);
 }
@@ -95,7 +94,7 @@ static bool effect_reads(const struct question *q, const struct ir_effect *f) {
 
 enum outcome { STALE, WRITTEN, READ };
 
-/* What becomes of a value of an earlier event in this step. */
+/* What an edge does with a stale value. */
 static enum outcome step(const struct question *q, const struct ir_edge *e) {
   if (e->sync != IR_NO_SYNC || reads(q, e->guard))
     return READ;
@@ -116,7 +115,7 @@ static enum outcome step(const struct question *q, const struct ir_edge *e) {
   return written ? WRITTEN : STALE;
 }
 
-/* Whether somebody else may move while the process, which had control, is here. */
+/* True if a process that has control may lose it at this location. */
 static bool may_wait(const struct ir_model *m, const struct ir_process *p, uint32_t location) {
   if ((p->location[location].flags & IR_IN_DSTEP) != 0)
     return false;
@@ -131,7 +130,7 @@ static bool may_wait(const struct ir_model *m, const struct ir_process *p, uint3
   return true;
 }
 
-/* A handshake takes control away from its sender. */
+/* True if the process may lose control after the edge. A rendezvous sender always does. */
 static bool gives_control(const struct ir_model *m, const struct ir_edge *e) {
   if ((e->flags & IR_KEEPS) == 0)
     return true;
@@ -144,7 +143,7 @@ static bool gives_control(const struct ir_model *m, const struct ir_edge *e) {
 
 /* ---- processes ---- */
 
-/* Marks where the value of an earlier event may still be there: where events begin. */
+/* Marks the locations where an event may begin. */
 static void mark_begins(const struct ir_model *m, const struct ir_process *p, bool *stale) {
   stale[p->initial] = true;
   for (uint32_t i = 0; i < p->n_edges; i++)

@@ -1,7 +1,7 @@
-/* positions.c - where things are: cells in the state vector, and lines in the text.
+/* positions.c - sizes and positions in the state vector, and positions in the source text.
  *
- * Both layouts (of a fixed system, and of frames), the files that tell what actions read
- * and write, and the generated code count with the same sizes.
+ * Both layouts (layout.c and frames.c), the read and write sets and the generated code share
+ * these functions, so that they agree.
  */
 #include "ir/ir.h"
 
@@ -23,8 +23,8 @@ struct ts_place ir_place(struct span span) {
   return place;
 }
 
-/* Cells are sorted by their sizes, the widest first; the count comes before those that are less
- * wide. */
+/* A channel is stored as one column per field, widest first. The count follows the columns that
+ * are at least as wide as it is. */
 struct ir_cell ir_channel_cell(const struct ir_channel *c, uint32_t message, uint32_t field) {
   const uint32_t bytes = ir_type_bytes(c->field[field]);
   struct ir_cell cell = {c->data_offset + message * bytes, c->data_slot + message};

@@ -1,4 +1,5 @@
-/* properties.c - conditions and numbers of the command line join the model. */
+/* properties.c - adds invariants, measures, atoms, acceptance claims and variables to a
+ * model. */
 #include "ir/ir.h"
 
 #include <xxhash.h>

@@ -1,10 +1,9 @@
-/* range.c - the values an expression can have, from types alone.
+/* range.c - bounds on the value of an expression, from types alone.
  *
- * Interval arithmetic without any knowledge of the program's runs. It serves two
- * ends: checks that cannot fail are left out of the generated code, and
- * arithmetic that cannot leave 32 bits is printed plainly. Expressions are
- * looked at only RANGE_DEPTH levels deep, so that asking at every node of a long
- * expression stays linear; what is deeper may be anything.
+ * This is interval arithmetic, with no knowledge of the model's runs. The code generator uses
+ * it to omit checks that cannot fail, and to print arithmetic plainly where it cannot overflow.
+ * Only RANGE_DEPTH levels are examined, so that a query at every node of a long expression
+ * takes linear time. Deeper operands may have any value.
  */
 #include "ir/ir.h"
 
@@ -53,7 +52,7 @@ static int64_t magnitude(struct ir_range r) {
   return low > high ? low : high;
 }
 
-/* Quotients are between those by the divisors nearest to zero. */
+/* If the divisor may be zero, the quotient is bounded only by the dividend's magnitude. */
 static struct wide divide(struct ir_range a, struct ir_range b) {
   if (b.low > 0 || b.high < 0)
     return wide_of_four((int64_t)a.low / b.low, (int64_t)a.low / b.high,
@@ -80,7 +79,7 @@ static struct wide shift(enum ir_expr_kind kind, struct ir_range a, struct ir_ra
   return wide_of_four(a.low >> low, a.low >> high, a.high >> low, a.high >> high);
 }
 
-/* For single values, and operands that are not negative; else nothing is known. */
+/* Bounds are known only for constants and for non-negative operands. */
 static struct wide bitwise(enum ir_expr_kind kind, struct ir_range a, struct ir_range b) {
   if (a.low == a.high && b.low == b.high) {
     int32_t exact = kind == IR_BAND  ? a.low & b.low
@@ -190,7 +189,7 @@ static struct wide table_range(const struct ir_variable *v) {
 
 static struct wide checked_index(const struct ir_expr *e, struct ir_range r) {
   if (r.low >= e->value || r.high < 0)
-    return (struct wide){0, e->value - 1}; /* never gets that far */
+    return (struct wide){0, e->value - 1}; /* the check always fails */
   return (struct wide){r.low < 0 ? 0 : r.low, r.high >= e->value ? e->value - 1 : r.high};
 }
 

@@ -1,9 +1,9 @@
-/* shape_notes.c - what only some models have to tell, made when there is a first thing. */
+/* shape_notes.c - creates the notes of a shape on first use. */
 #include "ir/ir.h"
 
 #include "ts/ts.h"
 
-/* Nobody else has the notes while the shape is made, so they may still be written. */
+/* Casting away const is safe, because a shape under construction is not yet shared. */
 struct ts_notes *ir_notes(const struct ir_model *m, struct ts_shape *shape) {
   if (shape->notes == NULL)
     shape->notes = ARENA_NEW(m->arena, struct ts_notes);

@@ -1,7 +1,7 @@
-/* static_value.c - expressions whose value is known before the model runs.
+/* static_value.c - evaluates expressions over partly known values.
  *
- * One evaluator for all who follow a process with what they know of it: it works out
- * constants, tables of constants and operators, and asks about the rest.
+ * The analyses share this evaluator. It handles constants, constant arrays and operators, and
+ * leaves everything else to a callback.
  */
 #include "ir/model/static_value.h"
 
@@ -19,7 +19,7 @@ static struct ir_value folded(enum ir_expr_kind kind, int32_t a, int32_t b) {
   return ir_fold(kind, a, b, &value) ? value_known(value) : ir_unknown;
 }
 
-/* A constant, or an entry of a table of constants. */
+/* An element of a constant array. */
 static struct ir_value entry(const struct ir_variable *v, struct ir_value index) {
   if (!index.known || index.at < 0 || (uint32_t)index.at >= v->length)
     return ir_unknown;

@@ -1,5 +1,4 @@
-/* static_value.h - expressions whose value is known before the model runs. Private to this
- * folder. */
+/* static_value.h - static evaluation of expressions, and the constants of process instances. */
 #ifndef CAIRN_IR_MODEL_STATIC_VALUE_H
 #define CAIRN_IR_MODEL_STATIC_VALUE_H
 
@@ -7,27 +6,26 @@
 
 struct ir_value value_known(int32_t);
 
-/* Unknown if the value would be cut. */
+/* The value if it fits the type, and otherwise unknown. */
 struct ir_value value_fitting(struct ir_value, const struct ir_type *);
 
-/* The value of an expression, or unknown. `leaf` is asked about all that is neither a
- * constant nor an operator. */
+/* The value of an expression, or unknown. `leaf` evaluates the subexpressions that are neither
+ * constants nor operators. */
 struct ir_value value_of(const struct ir_expr *,
                          struct ir_value (*leaf)(const void *context, const struct ir_expr *),
                          const void *context);
 
-/* What the instances of a model know of themselves permanently: their number, and own scalars
- * that nobody writes after they were made. */
+/* The values that are constant for an instance's lifetime: its process number, and local
+ * scalars that are never written after its creation (layout/instance_constants.c). */
 struct value_births;
 struct value_births *value_births(const struct ir_model *);
 
-/* The value of an expression for the instance of a seat of slot `number`; seat NULL: for any
- * process. */
+/* The value of an expression for an instance in process slot `number`, or for any process if
+ * the instance is NULL. */
 struct ir_value value_for(struct value_births *, const struct ir_seat *, uint32_t number,
                           const struct ir_expr *);
 
-/* The channel of its own that the expression always is for this instance; NULL: none is known.
- */
+/* The instance's own channel that the expression always denotes, or NULL if none is known. */
 const struct ir_channel *value_own_channel(struct value_births *, const struct ir_seat *,
                                            uint32_t number, const struct ir_expr *);
 

@@ -1,4 +1,4 @@
-/* subexpr.c - what the parts of an expression are asked. */
+/* subexpr.c - searching and comparing expression trees. */
 #include "ir/types.h"
 
 bool ir_any_part(const struct ir_expr *e,

@@ -1,8 +1,8 @@
-/* variable_uses.c - which process names a variable, and whether anybody reads it.
+/* variable_uses.c - finds the users and readers of each variable.
  *
- * A variable that is named as one of another process (P[n]:x), by a property, a claim or a
- * measure, or as where a channel's number is, is nobody's own. What is only ever assigned, or
- * received into, is read by nobody.
+ * A variable is private to no template if it occurs in a remote reference (P[n]:x), a property,
+ * a claim or a measure, or if it is a channel's handle. A variable that is only assigned or
+ * received into is never read.
  */
 #include "ir/model/variable_uses.h"
 
@@ -14,7 +14,7 @@ bool naming_has(const struct ir_model *m, const struct ir_variable *v) {
           (!v->owner->is_property && (!m->has_instances || v->owner->n_seats > 0)));
 }
 
-/* Somebody reads it, or (`foreign`) it is named as one of another process. */
+/* Records one use. `foreign` means a remote reference, which always counts as a read. */
 static void name(struct naming *n, const struct ir_variable *v, bool foreign, bool reads) {
   if (!naming_has(n->model, v))
     return;
@@ -81,7 +81,7 @@ static void name_edge(struct naming *n, const struct ir_edge *e) {
   name_effects(n, e->effect, e->n_effects);
 }
 
-/* What is asked of states names variables that are nobody's own then. */
+/* Records the uses outside edges, which make a variable shared. */
 static void name_questions(struct naming *n, const struct ir_model *m) {
   n->process = NULL;
   for (uint32_t i = 0; i < m->n_properties; i++)
@@ -99,7 +99,7 @@ static void name_questions(struct naming *n, const struct ir_model *m) {
     name_all(n, m->process[i]->provided, false);
   for (uint32_t i = 0; i < m->exclusives.claim.n; i++)
     name_all(n, m->exclusives.claim.at[i].channel, false);
-  for (uint32_t i = 0; i < m->n_channels; i++) /* its number stays as long as the channel */
+  for (uint32_t i = 0; i < m->n_channels; i++) /* a handle must keep the channel's number */
     if (m->channel[i]->handle != NULL)
       name(n, m->channel[i]->handle, true, true);
 }

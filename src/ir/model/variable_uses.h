@@ -1,6 +1,5 @@
-/* variable_uses.h - which process names a variable, and whether anybody reads it. Private to
- * this folder.
- */
+/* variable_uses.h - which template uses each variable, and whether the variable is ever
+ * read. */
 #ifndef CAIRN_IR_MODEL_VARIABLE_USES_H
 #define CAIRN_IR_MODEL_VARIABLE_USES_H
 
@@ -10,17 +9,17 @@ enum { NAMING_NOBODY = 0, NAMING_MANY = UINT32_MAX };
 
 struct naming {
   const struct ir_model *model;
-  uint32_t *user; /* by variable of the shape: the one process that names it + 1, or
-                   * NAMING_NOBODY, or NAMING_MANY, */
-  bool *read;     /* and whether anybody reads it */
-  const struct ir_process *process; /* whose expressions are looked at; NULL: nobody's */
+  /* by variable of the shape: 1 + the only template that uses it, USES_NONE or USES_MANY */
+  uint32_t *user;
+  bool *read;                       /* by variable of the shape: it is read somewhere */
+  const struct ir_process *process; /* the template being scanned, or NULL */
 };
 
-/* Of all variables, once ir_layout() has numbered them. What is asked of states counts as many.
- */
+/* Analyses all variables; call it after ir_layout(). A variable that a property, claim or
+ * measure refers to gets USES_MANY. */
 void naming_find(struct naming *, const struct ir_model *, const struct ts_shape *);
 
-/* Whether the variable has a place in the state vector, and so a number. */
+/* True if the variable is in the state vector, and so has a number in the shape. */
 bool naming_has(const struct ir_model *, const struct ir_variable *);
 
 #endif
