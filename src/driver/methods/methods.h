@@ -1,4 +1,4 @@
-/* methods.h - orders, stores and ways of forgetting, as the command line names them. */
+/* methods.h - parses the options that select the search order, store and forgetting method. */
 #ifndef CAIRN_DRIVER_METHODS_METHODS_H
 #define CAIRN_DRIVER_METHODS_METHODS_H
 
@@ -10,7 +10,7 @@
 #include "search/rules.h"
 
 #define METHODS_SENTENCE 500u
-/* On average, after which a search that forgets gives up. */
+/* The average number of visits per state at which a search that forgets gives up. */
 #define METHODS_VISITS   20u
 
 struct methods {
@@ -20,38 +20,39 @@ struct methods {
   const struct reduction_kind *automatic; /* what --reduce auto may choose, or NULL */
   struct measure order_measure, progress;
   uint32_t order_expression;           /* index into loaded.measure, or TS_NONE */
-  uint32_t first_progress, n_progress; /* the same */
+  uint32_t first_progress, n_progress; /* likewise, for --progress */
   uint32_t level;                      /* of derived progress, or TS_NONE */
   struct pilot pilot;
   struct rules_case judged;
   const struct rule *broken; /* the rule that refuses them, or NULL */
 };
 
-/* The order in which an engine (NULL: the first) searches where the user does not say. */
+/* The default order for an engine; NULL stands for reachability. */
 const struct frontier_kind *methods_order(const struct engine *);
 
-/* The N > 1 of --threads N, which methods have to allow; 1 with --mpi, for any number of ranks;
- * else 0. A search that is resumed takes it only as an offer. */
+/* The parallelism that the methods must support: N for --threads N with N > 1, 1 for --mpi with
+ * any number of ranks, else 0. With --resume, --threads is not binding and gives 0. */
 uint32_t methods_threads(const struct options *);
 
-/* Reads --order, --store, --forget, --progress and --reduce: fills what the search options take
- * from them, and the expressions that the model is to be loaded with. NULL, or a sentence (in
- * the arena) about what is wrong, or what does not go together. What depends on the engine is
- * judged later (claims_choose()), when it is known what is asked of the model. */
+/* Reads --order, --store, --forget, --progress and --reduce into the search options, and adds
+ * the expressions that must be loaded with the model. Returns a message, in the arena, about an
+ * invalid value or combination, or NULL. Rules that depend on the engine are checked later, by
+ * plan_choose(), once the properties are known. */
 const char *methods_read(struct methods *, const struct options *, struct loaded *,
                          struct search_options *);
 
-/* What there is to say of the words of a command line of `cairn check` without its model. */
+/* The result of checking a `cairn check` command line without its model. */
 struct methods_judged {
-  const char *why;                /* a sentence about what is wrong, or NULL */
-  const struct rules_case *about; /* NULL: something else is wrong than what goes together */
+  const char *why;                /* an error message, or NULL */
+  const struct rules_case *about; /* NULL if the error is not in the combination */
   const struct rule *broken;      /* the first rule that is broken, or NULL */
 };
 
-/* Judges the words, as of main(); all that it hands out is in the arena or in them. */
+/* Checks the arguments, given as to main(). The result points into the arena or into them. */
 void methods_judge(struct arena *, int argc, char **argv, struct methods_judged *);
 
-/* Once the model is loaded, and whenever it is compiled again: the measures. The same. */
+/* Sets up the measures and the action order. Call it after each compilation of the model.
+ * Returns an error message, or NULL. */
 const char *methods_measure(struct methods *, const struct options *, struct loaded *,
                             const struct ts *, struct search_options *);
 
