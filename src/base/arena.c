@@ -1,9 +1,9 @@
-/* arena.c - many small blocks with one lifetime.
+/* arena.c - a bump allocator over a list of chunks.
  *
- * Chunks double in size up to a bound, so that a small model costs little and a
- * large one few calls. A block that would waste much of a fresh chunk gets a
- * chunk of its own after the current one, which stays in use. Where such a block is an
- * array that grows, the chunk grows, and nothing is left over.
+ * Chunks double in size up to a bound, so that a small model costs little memory and a large
+ * one few calls. A block that would waste much of a fresh chunk gets a chunk of its own after
+ * the current one, which stays in use. If such a block is a growing array, its chunk is
+ * reallocated, so no old copy is left behind.
  */
 #include "base/arena.h"
 
@@ -21,7 +21,7 @@
 struct chunk {
   struct chunk *next;
   size_t bytes;  /* header included */
-  bool is_alone; /* one block, and no room after it */
+  bool is_alone; /* holds exactly one block */
   _Alignas(16) char data[];
 };
 
@@ -34,15 +34,15 @@ struct ending {
 struct arena {
   struct budget *budget;
   enum budget_purpose purpose;
-  struct chunk *chunk; /* the one in use first */
-  char *at;            /* free room in it */
+  struct chunk *chunk; /* the current chunk comes first */
+  char *at;            /* the start of its free space */
   size_t room;
   size_t next_bytes;
   unsigned allocations;
   jmp_buf *guard, *last;
   const struct source *sources;
   struct ending *ending;
-  struct arena *outer, *inside, *beside; /* the first inside of it, the next in the same */
+  struct arena *outer, *inside, *beside; /* parent, first nested arena, next sibling */
 };
 
 struct arena *arena_open(struct budget *budget, enum budget_purpose purpose) {
@@ -209,7 +209,7 @@ char *arena_printf(struct arena *arena, const char *format, ...) {
   return text;
 }
 
-/* Where the list has the chunk of a block that is alone there, or NULL. */
+/* The link to the chunk that holds only this block, or NULL. */
 static struct chunk **find_alone(struct arena *arena, const void *at) {
   for (struct chunk **place = &arena->chunk; *place != NULL; place = &(*place)->next)
     if ((*place)->data == at)
@@ -217,7 +217,7 @@ static struct chunk **find_alone(struct arena *arena, const void *at) {
   return NULL;
 }
 
-/* A block that is alone in its chunk, with more room; NULL: it is not. */
+/* Enlarges a block that has a chunk to itself. NULL if it does not. */
 static void *grow_alone(struct arena *arena, void *at, size_t bytes) {
   struct chunk **place = bytes > arena->next_bytes / 4 ? find_alone(arena, at) : NULL;
   if (place == NULL)

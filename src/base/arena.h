@@ -1,8 +1,8 @@
-/* arena.h - many small blocks with one lifetime, freed whole.
+/* arena.h - an allocator for many small blocks that are freed together.
  *
- * The language wing lives in one arena. Allocation never returns NULL: when the
- * budget is exhausted it jumps to the place set by arena_guard(), so that parsers
- * and passes need no checks on every node. Blocks are zeroed and aligned to 16.
+ * The front end allocates from one arena. Allocation never returns NULL: when the budget is
+ * exhausted it jumps to the handler set by arena_guard(), so that parsers and passes need no
+ * checks on every node. Blocks are zeroed and aligned to 16.
  */
 #ifndef CAIRN_BASE_ARENA_H
 #define CAIRN_BASE_ARENA_H
@@ -16,31 +16,33 @@ struct arena;
 
 struct arena *arena_open(struct budget *, enum budget_purpose);
 void arena_close(struct arena *);
-/* For what only one step needs: an arena that may be closed before `outer` is, and is closed
- * with it otherwise, also where memory runs out and the outer one's guard is jumped to. */
+/* Opens a nested arena for temporary data. It may be closed before `outer`, and is otherwise
+ * closed with it, so it does not leak after a jump to the outer guard. */
 struct arena *arena_inside(struct arena *outer);
-/* The arena that one is inside of, or NULL. */
+/* The enclosing arena, or NULL. */
 struct arena *arena_outer(const struct arena *);
 
-/* Where to go when memory runs out: `jmp_buf at; if (setjmp(at)) …out of memory…;
- * arena_guard(arena, &at);`. Without a guard the process ends with a message and status 3.
- * Returns the guard before, for those who clean up and go on to it by arena_spent(). */
+/* Sets the target of the jump when memory runs out: `jmp_buf at; if (setjmp(at)) …out of
+ * memory…; arena_guard(arena, &at);`. Without a guard the process ends with a message and
+ * status 3. Returns the previous guard, so that a handler can clean up, restore it and call
+ * arena_fail(). */
 jmp_buf *arena_guard(struct arena *, jmp_buf *);
-/* The same for whatever has no guard: for one who calls all the others. */
+/* Sets a fallback that is used while no guard is set; meant for the outermost caller. Returns
+ * the previous one. */
 jmp_buf *arena_guard_last(struct arena *, jmp_buf *);
+/* Jumps to the guard of this arena or, if it has none, of the nearest enclosing one. */
 _Noreturn void arena_spent(struct arena *);
 /* Jumps to the guard if the current phase must end (phase.h). Allocation does so too; call this
  * in long loops that do not allocate. */
 void arena_poll(struct arena *);
 
-/* Calls back when it is closed, before its memory is gone: for what it does not own. The last
- * comes first. */
+/* Registers a callback that releases an outside resource when the arena is closed, before its
+ * memory is freed. Callbacks run in reverse order of registration. */
 void arena_at_close(struct arena *, void (*end)(void *), void *context);
 
-/* Where its memory comes from. */
 struct budget *arena_budget(const struct arena *);
 
-/* Where the list of texts begins that were read into it: see source.h. */
+/* The head of the list of sources that were read into the arena (source.h). */
 const struct source **arena_sources(struct arena *);
 
 void *arena_alloc(struct arena *, size_t bytes);

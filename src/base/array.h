@@ -1,7 +1,7 @@
-/* array.h - arrays that grow without a second copy where they are large.
+/* array.h - growing arrays that need no second copy once they are large.
  *
- * Small ones are blocks of the heap, larger ones mappings, which grow where they are or
- * are moved by page tables.
+ * Small arrays are heap blocks. Larger ones are mappings, which grow in place or move by
+ * remapping their pages.
  */
 #ifndef CAIRN_BASE_ARRAY_H
 #define CAIRN_BASE_ARRAY_H
@@ -10,17 +10,17 @@
 
 #include <stdint.h>
 
-/* An array of other size, new bytes zero; NULL, and nothing changed, if memory ran
- * out. Sizes are rounded up as array_size() does. */
+/* Resizes an array and zeroes the new bytes. Returns NULL, changing nothing, if memory ran out.
+ * Sizes are rounded up by array_size(). */
 void *array_resize(struct budget *, enum budget_purpose, void *old, uint64_t old_bytes,
                    uint64_t bytes);
 void array_free(struct budget *, enum budget_purpose, void *, uint64_t bytes);
 
-/* The least size for that many bytes. */
+/* The size that is allocated for a request of that many bytes. */
 uint64_t array_size(uint64_t bytes);
 
-/* An array of `*room` items of `item` bytes with room for half as many more, and for some more
- * at least; the same as array_resize otherwise. */
+/* Grows an array of *capacity items of `item` bytes by half, plus a few, and updates *capacity.
+ * Fails like array_resize(). */
 void *array_grow(struct budget *, enum budget_purpose, void *old, uint64_t *room, size_t item);
 
 #endif

@@ -1,11 +1,11 @@
-/* bits.h - small integer helpers that every floor uses. */
+/* bits.h - small helpers for integers and bit sets. */
 #ifndef CAIRN_BASE_BITS_H
 #define CAIRN_BASE_BITS_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-/* Bits needed to tell `values` values apart; 0 for one value or none. */
+/* Bits needed to distinguish `values` values; 0 for one value or none. */
 static inline uint32_t bits_for(uint64_t values) {
   uint32_t bits = 0;
   while (bits < 64 && (UINT64_C(1) << bits) < values)
@@ -25,7 +25,7 @@ static inline void bits_clear(uint64_t *set, uint64_t i) {
   set[i >> 6] &= ~(UINT64_C(1) << (i & 63));
 }
 
-/* All that is in one set goes into another one, too. */
+/* Adds the set `from` to the set `to`. */
 static inline void bits_unite(uint32_t words, uint64_t *to, const uint64_t *from) {
   for (uint32_t w = 0; w < words; w++)
     to[w] |= from[w];
@@ -36,7 +36,7 @@ static inline uint64_t bits_lowest(uint32_t n) {
   return n >= 64 ? UINT64_MAX : (UINT64_C(1) << n) - 1;
 }
 
-/* How many bits are set; in line, for there need not be an instruction for it. */
+/* The number of set bits. Written out, because the CPU may lack a popcount instruction. */
 static inline uint32_t bits_count(uint64_t set) {
   set -= set >> 1 & UINT64_C(0x5555555555555555);
   set = (set & UINT64_C(0x3333333333333333)) + (set >> 2 & UINT64_C(0x3333333333333333));

@@ -1,13 +1,12 @@
-/* budget.c - counted memory.
+/* budget.c - memory accounting.
  *
- * The counters are plain atomics: one sum that is compared with the limit, and
- * one per purpose for the report. A request is charged before the memory is
- * taken and given back if the kernel refuses, so the limit is never passed, not
- * even for a moment by two threads at once.
+ * The counters are plain atomics: one sum that is compared with the limit, and one per purpose
+ * for the report. A request is charged before the memory is allocated and refunded if the
+ * kernel refuses, so the limit is never exceeded, even briefly by two threads at once.
  *
- * Large regions are moved by their page tables (mremap) instead of by copying.
- * The kernel moves a huge page whole only if the old and the new address are
- * both multiples of its size; hence the aligned reservation as the target.
+ * Large regions are moved by their page tables (mremap) instead of by copying. The kernel moves
+ * a huge page whole only if the old and the new address are both multiples of its size; hence
+ * the aligned reservation as the target.
  */
 #include "base/budget.h"
 
@@ -23,22 +22,22 @@
 #endif
 #include <unistd.h>
 
-/* When the kernel says nothing: what any machine of today has. */
+/* The free memory that is assumed if the kernel reports none. */
 #define BUDGET_UNKNOWN (UINT64_C(1) << 30)
 
-/* A little more than the libraries and the code of an ordinary model add to the program, and
- * the least that is assumed for all of these. */
+/* EXTRA is a little more than the libraries and an ordinary model's code add to the program.
+ * MIN is the smallest size assumed for all of them together. */
 #define BUDGET_NOMINAL_EXTRA (UINT64_C(3400) << 10)
 #define BUDGET_NOMINAL_LEAST (UINT64_C(6) << 20)
 
 struct budget {
-  struct budget *whole; /* of a share; else NULL */
+  struct budget *whole; /* the parent of a share, otherwise NULL */
   uint64_t limit;
   uint64_t own; /* what the process occupied at the start */
   size_t page;
   _Atomic uint64_t all;
   _Atomic uint64_t used[BUDGET_PURPOSES];
-  _Atomic uint64_t fail; /* requests until failure begins, that one counted; 0: never */
+  _Atomic uint64_t fail; /* the n-th request from now fails; 0 for never */
   bool fails_once;
 };
 
@@ -123,7 +122,7 @@ uint64_t budget_peak_resident(void) {
   return machine_peak_resident();
 }
 
-/* Does the injected failure strike this request? */
+/* Counts a request, and returns true if an injected failure applies to it. */
 static bool struck(struct budget *budget) {
   uint64_t n = atomic_load_explicit(&budget->fail, memory_order_relaxed);
   while (n > 1)
@@ -196,7 +195,7 @@ void *budget_realloc(struct budget *budget, enum budget_purpose purpose, void *o
     return NULL;
   char *block = realloc(old, bytes == 0 ? 1 : bytes);
   if (bytes <= old_bytes) {
-    /* Giving back cannot fail: at worst the block stays as large as it was. */
+    /* Shrinking cannot fail: at worst the block keeps its size. */
     budget_return(budget, purpose, old_bytes - bytes);
     if (block == NULL)
       return old;
@@ -243,7 +242,7 @@ void *budget_map(struct budget *budget, enum budget_purpose purpose, size_t byte
   if (huge && size >= BUDGET_HUGE) {
     at = reserve_aligned(size, PROT_READ | PROT_WRITE);
     if (at != NULL)
-      madvise(at, size, MADV_HUGEPAGE); /* only faster: a refusal does not matter */
+      madvise(at, size, MADV_HUGEPAGE); /* only an optimisation, so failure is ignored */
   } else {
     at = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE,
               -1, 0);
@@ -271,7 +270,8 @@ static bool is_aligned(const void *at) {
   return ((uintptr_t)at & (BUDGET_HUGE - 1)) == 0;
 }
 
-/* Moves a region to an aligned place and grows it; NULL: it stays where it was. */
+/* Moves a region to an aligned address and grows it. On failure returns NULL and leaves it
+ * unchanged. */
 static char *move_aligned(char *old, size_t old_size, size_t size) {
   char *target = reserve_aligned(size, PROT_NONE);
   if (target == NULL)
@@ -308,7 +308,7 @@ void *budget_remap(struct budget *budget, enum budget_purpose purpose, void *old
   if (size == 0)
     return NULL;
   if (size <= old_size) {
-    /* What is after the new end must read as zero if it grows again. */
+    /* The bytes after the new end must read as zero if the region grows again. */
     if (bytes < old_bytes)
       memset((char *)old + bytes, 0, (old_bytes < size ? old_bytes : size) - bytes);
     if (size < old_size) {

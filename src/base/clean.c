@@ -9,7 +9,8 @@ static bool begins(const struct clean_text *t, const char *bytes, size_t n) {
   return t->length >= n && memcmp(t->at, bytes, n) == 0;
 }
 
-/* By the byte order mark, or by the zeros in two ASCII characters. NULL: UTF-8. */
+/* Detects the encoding by the byte order mark, or by the zero bytes of two ASCII characters.
+ * NULL means UTF-8. */
 static const char *encoding_of(const struct clean_text *t) {
   const unsigned char *b = (const unsigned char *)t->at;
   if (begins(t, "\xFF\xFE\0\0", 4))

@@ -1,21 +1,22 @@
-/* clean.h - one form for a text, however an editor has saved it. */
+/* clean.h - normalises the encoding and line ends of a text, however an editor saved it. */
 #ifndef CAIRN_BASE_CLEAN_H
 #define CAIRN_BASE_CLEAN_H
 
 #include "base/arena.h"
 
 struct clean_text {
-  char *at; /* with room for two bytes more than `length` */
+  char *at; /* has capacity for `length` + 2 bytes */
   size_t length;
 };
 
-/* Makes it UTF-8 without a byte order mark, with LF for CR LF, and with one newline after its
- * last line that is not blank. It is changed in place or moves to the arena, and ends with a
- * NUL. Binary data stays as it is. Returns why the text cannot be read, or NULL. */
+/* Converts the text to UTF-8 without a byte order mark, replaces CR LF by LF, and leaves one
+ * newline after the last non-blank line. The text is changed in place or moved to the arena,
+ * and ends with a NUL. Binary data is left unchanged. Returns why the text cannot be read, or
+ * NULL. */
 const char *clean_text(struct arena *, struct clean_text *, bool *changed);
 
-/* If these bytes hold a character that looks like an ASCII one, or like none: a sentence that
- * names the first and says what to write. Else NULL. */
+/* If the bytes hold a character that is invisible or looks like an ASCII one, returns a
+ * sentence that names the first and says what to write instead. Otherwise NULL. */
 const char *clean_lookalike(const char *text, size_t length);
 
 #endif

@@ -1,8 +1,8 @@
-/* clock.c - time, and asking to stop.
+/* clock.c - a monotonic clock, and requests to stop.
  *
- * The flag is a mutable variable outside of any structure, as a signal handler has no other way
- * to leave word. Who searches in several threads stops each by a flag of its own, which is the
- * thread's, so that whatever waits in it need not be handed the flag.
+ * The stop flag is a global variable because a signal handler can reach nothing else. Each
+ * search thread may also have a flag of its own. That is thread-local, so that code which waits
+ * need not be passed it.
  */
 #include "base/clock.h"
 
@@ -24,7 +24,8 @@ void clock_request_stop(void) {
   atomic_store(&stop_requested, true);
 }
 
-/* A user who asks twice does not want to wait for a clean end. */
+/* Restores the default handlers: a user who signals twice does not want to wait for a clean
+ * exit. */
 static void on_signal(int number) {
   (void)number;
   clock_request_stop();
@@ -33,8 +34,8 @@ static void on_signal(int number) {
   signal(SIGHUP, SIG_DFL);
 }
 
-/* What was ignored when the program began stays so: nohup and a shell's background rely on it.
- */
+/* A signal that was ignored at startup stays ignored; nohup and background jobs rely on
+ * that. */
 static void watch(int number, const struct sigaction *action) {
   struct sigaction before;
   if (sigaction(number, NULL, &before) == 0 && before.sa_handler != SIG_IGN)

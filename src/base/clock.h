@@ -1,7 +1,7 @@
-/* clock.h - seconds that never run backwards, and asking to stop.
+/* clock.h - a monotonic clock, and requests to stop.
  *
- * clock_stop_requested() turns true after SIGINT, SIGTERM or SIGHUP once
- * clock_watch_signals() was called; a second signal ends the process at once.
+ * After clock_watch_signals(), SIGINT, SIGTERM or SIGHUP makes clock_stop_requested() true. A
+ * second signal ends the process at once.
  */
 #ifndef CAIRN_BASE_CLOCK_H
 #define CAIRN_BASE_CLOCK_H
@@ -15,8 +15,8 @@ void clock_watch_signals(void);
 void clock_request_stop(void);
 bool clock_stop_requested(void);
 
-/* In this thread it is true as well while *own is (NULL: nothing more). Returns the one before.
- */
+/* Makes clock_stop_requested() also true in this thread while *own is set. NULL removes the
+ * flag. Returns the previous one. */
 const atomic_bool *clock_stop_by(const atomic_bool *own);
 
 #endif

@@ -22,7 +22,7 @@ static void enter(struct tarjan *t, uint64_t state) {
       (struct visit){state, c->first(c->context, state), c->first(c->context, state + 1)};
 }
 
-/* The next arc of the frame on top. */
+/* Follows the next arc of the top frame. */
 static void step(struct tarjan *t) {
   const struct cut *c = t->cut;
   struct visit *v = &t->frame[t->depth - 1];
@@ -35,7 +35,8 @@ static void step(struct tarjan *t) {
     t->low[v->state] = t->number[to];
 }
 
-/* All arcs of the frame on top are done. */
+/* Pops the top frame, whose arcs are done, and numbers its component if it is the root of
+ * one. */
 static void leave(struct tarjan *t) {
   const uint64_t state = t->frame[--t->depth].state;
   if (t->depth > 0) {

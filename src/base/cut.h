@@ -1,4 +1,4 @@
-/* cut.h - strongly connected components of a graph that is in memory (Tarjan 1972). */
+/* cut.h - cuts an in-memory graph into strongly connected components (Tarjan 1972). */
 #ifndef CAIRN_BASE_CUT_H
 #define CAIRN_BASE_CUT_H
 
@@ -7,18 +7,20 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+/* A graph given by callbacks, with its states partitioned into numbered parts. */
 struct cut {
   struct budget *budget;
   uint64_t n;     /* states */
-  uint64_t *part; /* [state]: the part that it belongs to; 0: it is left out */
-  uint64_t parts; /* the highest id given out */
+  uint64_t *part; /* by state: the id of its part; 0 excludes it */
+  uint64_t parts; /* the highest id in use */
   const void *context;
-  uint64_t (*first)(const void *context, uint64_t state); /* of its arcs; of n: how many arcs */
+  /* its first arc; for n, the number of arcs */
+  uint64_t (*first)(const void *context, uint64_t state);
   uint64_t (*to)(const void *context, uint64_t arc);
 };
 
-/* Cuts the states of a part into components, each with an id of its own above all that there
- * are. False if memory ran out; then the parts mean nothing. */
+/* Splits a part into its components, each of which gets a new, higher id. False if memory ran
+ * out; the parts are then invalid. */
 bool cut_part(struct cut *, uint64_t id);
 
 #define CUT_NONE UINT32_MAX

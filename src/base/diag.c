@@ -1,12 +1,11 @@
-/* diag.c - messages at places in the user's text.
+/* diag.c - collects and prints diagnostics.
  *
- * Messages stay in the order in which they were added: passes go through the
- * text from top to bottom, and notes belong to the message before them.
+ * Messages stay in the order in which they were added: passes go through the text from top to
+ * bottom, and notes belong to the message before them.
  *
- * Whatever the user's bytes are, what is printed is well-formed UTF-8 without
- * control characters, on lines of bounded length, and the caret is below the
- * character it means: a tab is shown as one space, and a character of several
- * bytes takes one column.
+ * Whatever bytes the source holds, the output is well-formed UTF-8 without control characters,
+ * on lines of bounded length. To keep the caret below the right character, a tab is shown as
+ * one space and a multibyte character takes one column.
  */
 #include "base/diag.h"
 
@@ -16,8 +15,8 @@
 
 #include <string.h>
 
-#define DIAG_WIDTH    100u /* bytes of a source line that are shown, or what the terminal has */
-#define DIAG_GUTTER   10u  /* columns beside them */
+#define DIAG_WIDTH    100u /* bytes shown of a source line, unless a terminal sets the width */
+#define DIAG_GUTTER   10u  /* columns reserved beside them */
 #define DIAG_TEXT     480u /* bytes of a message, at most */
 #define DIAG_NAME_MAX 48u  /* longest name that is compared for a hint */
 
@@ -37,8 +36,9 @@ struct hint {
 struct diag {
   struct arena *arena;
   struct message *first, **end;
-  struct message *last; /* NULL: none, or it was dropped, and what belongs to it is too */
-  uint32_t n[4];        /* added, by severity */
+  /* NULL if there is none or it was dropped; its notes and hints are then dropped too */
+  struct message *last;
+  uint32_t n[4]; /* added, by severity */
 };
 
 struct diag *diag_open(struct arena *arena) {
@@ -48,7 +48,7 @@ struct diag *diag_open(struct arena *arena) {
   return diag;
 }
 
-/* Bytes of the character at `at`, or 0: it is none, or one that could disturb a terminal. */
+/* The length of the character at `at`, or 0 if it is invalid or a control character. */
 static uint32_t character(const char *at, size_t room) {
   const unsigned char first = (unsigned char)at[0];
   const uint32_t n = utf8_length_within(at, room);
@@ -69,7 +69,7 @@ static void print_clean(FILE *out, const char *text, size_t length) {
   }
 }
 
-/* A formatted text, cut where it gets out of hand. */
+/* Formats a text, truncated to DIAG_TEXT bytes. */
 __attribute__((format(printf, 2, 0))) static const char *format_text(struct arena *arena,
                                                                      const char *format,
                                                                      va_list arguments) {
@@ -194,7 +194,7 @@ static struct window window_around(const struct source *source, uint32_t line, u
   struct window window = {.begin = begin, .end = end};
   if (end - begin <= width)
     return window;
-  /* The caret a third from the left: what follows says more than what precedes. */
+  /* Put the caret a third from the left, since what follows it is more informative. */
   if (at - begin > width / 3)
     window.begin = at - width / 3;
   if (end - window.begin <= width)
@@ -221,7 +221,7 @@ static void print_marks(FILE *out, char mark, const char *text, size_t length) {
 static void print_excerpt(FILE *out, struct span span, const struct style *style) {
   const struct source *source = span.source;
   const uint32_t line = source_line(source, span.begin);
-  /* A place on the line's end, CR or newline, is after its last byte. */
+  /* A position on the line terminator is shown just after the last byte of the line. */
   uint32_t at = span.begin;
   if (at > line_end(source, line))
     at = line_end(source, line);
@@ -275,7 +275,7 @@ void diag_print(const struct diag *diag, FILE *out, bool color) {
       fprintf(out, "%u more %s not shown\n", diag->n[severity] - DIAG_MAX, names[severity]);
 }
 
-/* ---- for programs ---- */
+/* ---- machine-readable output ---- */
 
 void diag_each(const struct diag *diag, void (*tell)(void *context, const struct diag_item *),
                void *context) {
@@ -307,7 +307,7 @@ static void print_line(void *context, const struct diag_item *item) {
     print_clean(out, item->file, strlen(item->file));
     fprintf(out, ":%u:%u: ", item->line, item->column);
   }
-  /* Programs that read such lines know no hints. */
+  /* Tools that parse these lines have no severity "hint". */
   fprintf(out, "%s: ", strcmp(item->severity, "hint") == 0 ? "note" : item->severity);
   print_clean(out, item->text, strlen(item->text));
   fputc('\n', out);
@@ -348,7 +348,7 @@ const char *diag_closest(const char *wrong, const char *const *names, uint32_t n
   const size_t length = strlen(wrong);
   if (length == 0 || length > DIAG_NAME_MAX)
     return NULL;
-  /* One edit in three letters is a slip, more is another name. */
+  /* Up to one edit in three letters is a typo; more is a different name. */
   uint32_t best = (uint32_t)(length + 2) / 3 + 1;
   const char *closest = NULL;
   for (uint32_t i = 0; i < n; i++) {

@@ -1,17 +1,16 @@
-/* diag.h - messages at places in the user's text.
+/* diag.h - diagnostics that point into the user's text.
  *
- * Printed the way good compilers do:
+ * They are printed in the style of a compiler:
  *
  *   bakery.dve:12:7: error: unknown variable 'chosing'
  *      12 |  NCS -> choose { effect chosing[0] = 1; },
  *         |                         ^~~~~~~
  *   hint: did you mean 'choosing'?
  *
- * Messages are collected and printed by the entry of the program. After
- * DIAG_MAX errors further ones are counted and dropped; a parser reports at
- * most one error per statement, so that one mistake makes no cascade.
- * Control bytes of the user's text are shown as "?", and long lines are cut
- * around the caret.
+ * Messages are collected, and printed by the program's entry point. After DIAG_MAX errors
+ * further ones are counted and dropped; a parser reports at most one error per statement, so
+ * that one mistake causes no cascade. Control bytes of the user's text are shown as "?", and
+ * long lines are cut around the caret.
  */
 #ifndef CAIRN_BASE_DIAG_H
 #define CAIRN_BASE_DIAG_H
@@ -22,8 +21,8 @@
 
 #define DIAG_MAX 10
 
-/* A note goes with the message before it and is dropped with it; a remark is a note of its
- * own. */
+/* A note belongs to the preceding message and is dropped with it. A remark is a note that
+ * stands alone. */
 enum diag_severity { DIAG_ERROR, DIAG_WARNING, DIAG_NOTE, DIAG_REMARK };
 
 struct diag;
@@ -34,23 +33,24 @@ void diag_add(struct diag *, enum diag_severity, struct span, const char *format
 /* A hint below the last message. */
 void diag_hint(struct diag *, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
-/* Messages about `part`, whose text was taken out of a span of another source, perhaps with
- * blanks squeezed, are about places in that one from now on. */
+/* Redirects the existing messages about `part` to the span of another source that its text was
+ * taken from. If the lengths differ, as after squeezing blanks, they point at the whole
+ * span. */
 void diag_place(struct diag *, const struct source *part, struct span);
 
 uint32_t diag_errors(const struct diag *);
 void diag_print(const struct diag *, FILE *, bool color);
 
-/* A message for programs. Hints are passed one by one after it, as items of severity "hint" at
- * the same place. */
+/* A message in machine-readable form. Its hints follow as separate items, with severity "hint"
+ * and the same position. */
 struct diag_item {
-  const char *severity;                        /* "error", "warning", "note", "hint" */
-  const char *file;                            /* NULL: no place; the numbers are 0 then */
+  const char *severity; /* "error", "warning", "note", "hint" */
+  const char *file;     /* NULL, with all numbers 0, if it has no position */
   uint32_t line, column, end_line, end_column; /* from 1; the end is after the last byte */
   const char *text;
 };
 
-/* Calls `tell` with each message, in order. */
+/* Calls `report` with each message, in order. */
 void diag_each(const struct diag *, void (*tell)(void *context, const struct diag_item *),
                void *context);
 

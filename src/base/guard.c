@@ -1,14 +1,15 @@
-/* guard.c - calls into a user's code that may crash or never return.
+/* guard.c - calls user code that may crash or never return.
  *
- * Signal handlers can leave word in static variables only; so the innermost guard of a thread
- * is one, and the handlers, which are the process's, are installed once. A crash outside of any
- * guard goes where it would have gone without them.
+ * Signal handlers can reach only static variables, so each thread keeps its innermost guard in
+ * one. The handlers are process-wide and installed once. A crash outside any guard is forwarded
+ * to the previous handler.
  *
- * The mask of signals is not saved (that is a system call): the handlers let their own signal
- * through instead. They run on a stack of their own, as the usual one may be what is exhausted.
+ * The signal mask is not saved, since that takes a system call; instead the handlers leave
+ * their own signal unblocked. They run on an alternate stack, because the crash may be a stack
+ * overflow.
  *
- * Each thread has a timer that interrupts it and no other. Its signal is one that is ignored
- * where nobody asked for it, for it may still be on the way when the handlers have gone.
+ * Each thread has a timer that interrupts only that thread. Its signal is one that is ignored
+ * by default, because it may still be pending after the handlers are removed.
  */
 #include "base/guard.h"
 
@@ -37,10 +38,10 @@ struct guard {
   volatile enum guard_crash crash;
 };
 
-/* What a thread needs for its calls. */
+/* The resources of a thread that makes guarded calls. */
 struct guard_thread {
   struct guard_thread *next, *before;
-  void *stack; /* for handlers; NULL: it had one */
+  void *stack; /* for handlers; NULL if the thread already had one */
   timer_t timer;
   bool has_timer;
 };
@@ -60,20 +61,21 @@ const char *const guard_sentence[GUARD_CRASHES] = {
     [GUARD_ABORT] = "the model's C code calls exit or abort, or one of its asserts fails "
                     "(SIGABRT)"};
 
-/* Reached by handlers: it must be there without being made when it is first used. */
+/* Handlers use this, so its TLS model must not allocate on first access. */
 static _Thread_local struct {
   struct guard *innermost;
-  struct guard *lasting;            /* that at the last look, */
-  unsigned entered, entered_before; /* and how many calls had begun by then */
+  struct guard *lasting;            /* the innermost guard at the last poll */
+  unsigned entered, entered_before; /* calls begun: now, and at the last poll */
   struct guard_stop stop;
   struct guard_thread *thread;
   unsigned round;
 } mine __attribute__((tls_model("initial-exec")));
 
-/* All that follows is changed under the lock. */
+/* The variables below are changed only under the lock. */
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static unsigned opened;
-static atomic_uint round_now; /* how often the first one opened: timers are of one round */
+/* counts outermost guard_open() calls; timers last for one round */
+static atomic_uint round_now;
 static struct guard_thread *threads;
 static struct sigaction former[GUARD_CRASHES], former_look;
 static pthread_key_t thread_key;
@@ -87,7 +89,7 @@ static void leave_with(enum guard_crash crash) {
   siglongjmp(guard->at, 1);
 }
 
-/* To whom the signal would have gone. False: nobody. */
+/* Calls the previous handler of the signal. False if there was none. */
 static bool pass_on(const struct sigaction *to, int number, siginfo_t *info, void *context) {
   if (to->sa_flags & SA_SIGINFO)
     to->sa_sigaction(number, info, context);
@@ -98,7 +100,8 @@ static bool pass_on(const struct sigaction *to, int number, siginfo_t *info, voi
   return true;
 }
 
-/* What it does is done again after the return, unless somebody sent the signal. */
+/* Takes the default action. A faulting instruction runs again after the handler returns; a
+ * signal that was sent must be raised again. */
 static void end_with(int number, const siginfo_t *info) {
   signal(number, SIG_DFL);
   if (info->si_code <= 0)
@@ -120,7 +123,8 @@ bool guard_is_to_stop(void) {
   return mine.stop.asks == NULL ? clock_stop_requested() : mine.stop.asks(mine.stop.context);
 }
 
-/* A call that goes on since the last look may be one that never ends. */
+/* A call that has been running since the last poll may never end, so it is ended if a stop is
+ * requested. */
 static void on_look(int number, siginfo_t *info, void *context) {
   if (info->si_code != SI_TIMER) {
     pass_on(&former_look, number, info, context);
@@ -154,7 +158,7 @@ static void end_timer(struct guard_thread *t) {
   t->has_timer = false;
 }
 
-/* Somebody else's stack for handlers is as good. */
+/* Installs an alternate signal stack, unless the thread already has one. */
 static void make_stack(struct guard_thread *t) {
   stack_t stack;
   if (sigaltstack(NULL, &stack) != 0 || !(stack.ss_flags & SS_DISABLE))
@@ -174,7 +178,7 @@ static void drop_stack(struct guard_thread *t) {
   free(t->stack);
 }
 
-/* This thread's, by itself. */
+/* Must be called by the thread that owns `t`. */
 static void drop_thread(struct guard_thread *t) {
   end_timer(t);
   if (t->before != NULL)
@@ -209,8 +213,8 @@ static struct guard_thread *add_thread(void) {
   return t;
 }
 
-/* Before the first call of a round. Without memory calls are guarded all the same, but for a
- * stack that is exhausted, and those that never end. */
+/* Runs before a thread's first call in a round. If memory runs out, calls are still guarded,
+ * except against stack overflow and non-termination. */
 static __attribute__((noinline)) void begin_round(void) {
   pthread_mutex_lock(&lock);
   if (mine.thread == NULL)
@@ -233,7 +237,7 @@ static void take(int number, handler *by, int flags, struct sigaction *before) {
   sigaction(number, &action, NULL);
 }
 
-/* Unless somebody has taken it since. */
+/* Restores the previous handler, unless other code has replaced ours in the meantime. */
 static void give_back(int number, handler *by, const struct sigaction *before) {
   struct sigaction now;
   if (sigaction(number, NULL, &now) == 0 && (now.sa_flags & SA_SIGINFO) &&
@@ -285,7 +289,7 @@ struct guard_stop guard_stop_by(struct guard_stop stop) {
 }
 
 enum guard_crash guard_call(void (*call)(void *), void *argument) {
-  struct guard guard; /* the registers are not filled with zeros, as they are 200 bytes */
+  struct guard guard; /* no initialiser, to avoid clearing 200 bytes of saved registers */
   guard.outer = mine.innermost;
   guard.crash = GUARD_FINE;
   if (mine.round != atomic_load_explicit(&round_now, memory_order_relaxed))

@@ -1,9 +1,9 @@
-/* guard.h - calls into a user's code that may crash or never return.
+/* guard.h - calls user code that may crash or never return.
  *
- * A signal that the code raises (an access out of bounds, a division by zero, abort(), no stack
- * left) ends the call and not the program. What the code has changed by then stays changed: it
- * is given memory that does not matter. A call that lasts for more than a second is ended when
- * somebody asks to stop. Threads may make such calls at the same time.
+ * A signal raised by the code (an invalid access, a division by zero, abort(), a stack
+ * overflow) ends the call, not the program. Its changes to memory are not rolled back, so give
+ * it only scratch memory. A call that lasts more than a second is ended if a stop is requested.
+ * Several threads may make such calls at once.
  */
 #ifndef CAIRN_BASE_GUARD_H
 #define CAIRN_BASE_GUARD_H
@@ -19,30 +19,29 @@ enum guard_crash {
   GUARD_ILL,
   GUARD_ABORT,
   GUARD_CRASHES,
-  GUARD_STOPPED = GUARD_CRASHES /* it was asked to stop */
+  GUARD_STOPPED = GUARD_CRASHES /* ended by a stop request */
 };
 
-/* Who says whether a call that lasts is to be ended: asks(context), which is called by a signal
- * handler, in the midst of whatever the code does. NULL: only the user may, see base/clock.h.
- */
+/* The condition for ending a long call. must_stop(context) is called from a signal handler, at
+ * any point in the code. If it is NULL, clock_stop_requested() decides. */
 struct guard_stop {
   bool (*asks)(void *context);
   void *context;
 };
 
-/* One sentence for each crash, without the place. */
+/* A message for each kind of crash, without a source position. */
 extern const char *const guard_sentence[GUARD_CRASHES];
 
-/* Takes over the signals of the process, and gives them back when it was called as often. */
+/* Install and restore the signal handlers of the process. Calls may be nested. */
 void guard_open(void);
 void guard_close(void);
 
-/* For calls of this thread from now on. Returns the one before. */
+/* Sets the stop condition of this thread. Returns the previous one. */
 struct guard_stop guard_stop_by(struct guard_stop);
-/* Evaluates that condition. */
+/* Evaluates the stop condition of this thread. */
 bool guard_is_to_stop(void);
 
-/* Calls, and says how it ended. */
+/* Runs call(argument) and returns how it ended. */
 enum guard_crash guard_call(void (*call)(void *), void *argument);
 
 #endif

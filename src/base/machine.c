@@ -1,10 +1,9 @@
 /* machine.c - how much memory and how many CPUs this process may use.
  *
- * A control group's usage includes file pages that the kernel drops as soon as
- * somebody needs the room; the inactive ones are taken off, as the kernel does
- * for MemAvailable. Groups are nested and each level may have a limit, so every
- * level up to the root is asked. Files that are missing mean no limit: a
- * container often sees only some of them.
+ * A control group's usage includes file pages that the kernel drops under memory pressure; the
+ * inactive ones are subtracted, as the kernel does for MemAvailable. Groups are nested and each
+ * level may have a limit, so every level up to the root is read. A missing file means no limit,
+ * since a container often sees only some of them.
  */
 #include "base/machine.h"
 
@@ -19,7 +18,7 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-struct group_files { /* where one version of control groups keeps the figures of a resource */
+struct group_files { /* the files that describe a resource in one version of control groups */
   const char *mount, *limit, *usage, *inactive;
   const char *throttle; /* a second limit, above which the group is slowed down; or NULL */
   const char *period;   /* of a CPU quota; NULL: it follows the quota in the same file */
@@ -28,7 +27,7 @@ struct group_files { /* where one version of control groups keeps the figures of
 struct resource {
   const char *controller;
   struct group_files v1, v2;
-  /* What one group allows; UINT64_MAX: it sets no limit. */
+  /* What one group allows, or UINT64_MAX if it sets no limit. */
   uint64_t (*level)(const char *folder, const struct group_files *);
 };
 
@@ -107,7 +106,7 @@ static const struct resource group_cpus = {
     {.mount = "/sys/fs/cgroup", .limit = "cpu.max"},
     group_level_cpus};
 
-/* The least over a group and all above it. */
+/* The minimum over a group and its ancestors. */
 static uint64_t group_allows(const char *root, const struct resource *resource,
                              const struct group_files *files, const char *group) {
   char folder[PATH_MAX];
@@ -163,7 +162,7 @@ static uint64_t groups_allow(const char *root, const struct resource *resource) 
   return allowed;
 }
 
-/* A stack takes this much and hardly more. */
+/* An allowance for the stack, which rarely takes more. */
 #define STACK_BYTES ((uint64_t)128 << 10)
 
 struct pages { /* of /proc/self/statm, in bytes */
@@ -217,8 +216,8 @@ uint64_t machine_total_memory(const char *root) {
   return (memory + swap) * 1024;
 }
 
-/* Of the linker: where the program (or the library, where this is part of one) begins and ends,
- * with its constants and variables. */
+/* Linker symbols for the start and end of the program (or of the library that contains this
+ * file), including its constants and variables. */
 extern char __ehdr_start[] __attribute__((visibility("hidden")));
 extern char _end[] __attribute__((visibility("hidden")));
 
@@ -226,8 +225,8 @@ uint64_t machine_program_bytes(void) {
   return (uintptr_t)_end - (uintptr_t)__ehdr_start;
 }
 
-/* Code, constants and variables are read into memory as they are needed, and stay: what has not
- * been needed yet counts, too. */
+/* Code, constants and variables are paged in on demand and then stay, so the pages not yet used
+ * count too. */
 uint64_t machine_own_memory(void) {
   struct pages pages = {0};
   if (!read_pages(&pages))
@@ -247,7 +246,8 @@ uint64_t machine_peak_resident(void) {
   return getrusage(RUSAGE_SELF, &usage) == 0 ? (uint64_t)usage.ru_maxrss * 1024 : 0;
 }
 
-/* The kernel refuses a set that is smaller than its own. */
+/* The number of CPUs that the process may use. Retries with larger sets, because the kernel
+ * refuses one smaller than its own. */
 static uint32_t affinity(void) {
   for (size_t room = CPU_SETSIZE; room <= (size_t)1 << 20; room *= 2) {
     cpu_set_t *set = CPU_ALLOC(room);

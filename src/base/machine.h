@@ -1,23 +1,22 @@
-/* machine.h - how much memory and how many CPUs this process may use, asked of the kernel.
+/* machine.h - finds how much memory and how many CPUs this process may use.
  *
- * It is all parsing of small kernel files, and can be tested with a made-up tree of them.
+ * The answers come from parsing small kernel files, so tests can supply a fake tree of them.
  */
 #ifndef CAIRN_BASE_MACHINE_H
 #define CAIRN_BASE_MACHINE_H
 
 #include <stdint.h>
 
-/* The least of what the machine has available, what every control group above
- * the process (version 1 and 2) leaves, and what RLIMIT_AS and RLIMIT_DATA
- * leave. `root` is put before the paths /proc and /sys; "" in earnest.
- * UINT64_MAX if nothing could be found out. */
+/* The minimum of the machine's available memory, what each enclosing control group (version 1
+ * or 2) leaves, and what RLIMIT_AS and RLIMIT_DATA leave. `root` is prefixed to /proc and /sys,
+ * and is "" except in tests. UINT64_MAX if nothing is known. */
 uint64_t machine_free_memory(const char *root);
 
 /* How many threads can run at once: the CPUs that the process may use, or the CPU quota of a
  * control group above it, rounded up, if that is less. At least 1. */
 uint32_t machine_cpus(const char *root);
 
-/* What the machine has, with swap; UINT64_MAX if that is not known. */
+/* The total memory of the machine, including swap; UINT64_MAX if unknown. */
 uint64_t machine_total_memory(const char *root);
 
 /* Memory of the process in bytes: data, stack, and the code of program and libraries. */

@@ -15,7 +15,7 @@ void phase_begin(double grace);
 bool phase_must_end(void);
 /* Ends the phase, if there is one, even in its grace period: part of its work was abandoned. */
 void phase_cut(void);
-/* True if a phase was under way and was told to end. */
+/* Ends the phase. True if one was active and had been cut short. */
 bool phase_end(void);
 
 #endif

@@ -1,9 +1,10 @@
-/* seam.h - whether a kind says of itself what it is, and what it is called.
+/* seam.h - checks implementations of an interface against their traits, and matches their
+ * names.
  *
- * A seam is a constant struct of functions, and which of them an implementation has follows
- * from the traits that it declares, never from a function left NULL. For each seam there is a
- * list of its functions with the trait that each goes with; a unit test holds every kind
- * against it.
+ * An interface is a constant struct of functions. Which of them an implementation (a "kind")
+ * provides follows from the traits that it declares, never from testing for NULL. Each
+ * interface lists its functions with the traits that require them, and a unit test checks every
+ * kind against that list.
  */
 #ifndef CAIRN_BASE_SEAM_H
 #define CAIRN_BASE_SEAM_H
@@ -12,8 +13,8 @@
 #include <stddef.h>
 #include <string.h>
 
-/* A function of a kind: its name, where its pointer is, and the traits any of which it goes
- * with; 0: every kind must have it. */
+/* A function of an interface: its name, the offset of its pointer, and the traits of which any
+ * one requires it. With no traits, every kind must provide it. */
 struct seam_function {
   const char *name;
   size_t at;
@@ -23,8 +24,8 @@ struct seam_function {
 #define SEAM(kind, function, with)                                                             \
   { #function, offsetof(struct kind, function), with }
 
-/* The first function that is missing, or is there although no trait declares it; NULL: all is
- * as declared. */
+/* The name of the first function that is missing, or present although no trait requires it.
+ * NULL if all match the traits. */
 static inline const char *seam_broken(const void *kind, unsigned traits,
                                       const struct seam_function *list, size_t n) {
   for (size_t i = 0; i < n; i++) {
@@ -36,7 +37,7 @@ static inline const char *seam_broken(const void *kind, unsigned traits,
   return NULL;
 }
 
-/* Whether `asked`, up to the first of the characters `ends`, is this name. */
+/* True if `text`, up to the first of the characters in `ends`, equals `name`. */
 static inline bool seam_is_called(const char *name, const char *asked, const char *ends) {
   size_t n = strcspn(asked, ends);
   return strncmp(name, asked, n) == 0 && name[n] == '\0';

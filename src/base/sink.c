@@ -1,12 +1,12 @@
-/* sink.c - blocks with checksums, and a file that appears whole.
+/* sink.c - the file format of a sink: checksummed blocks, written atomically.
  *
  *   file    header block* end
  *   header  magic[8] format:4 order:4 check:8
  *   block   bytes:4 serial:4 check:8 payload[bytes]
- *   end     a block of no bytes, and then the file ends
+ *   end     an empty block, followed by the end of the file
  *
- * A block's checksum (XXH3, 64 bits) is seeded with its size and its place, so that blocks
- * that were exchanged, repeated or left out are found, too.
+ * A block's checksum (XXH3, 64 bits) is seeded with its size and serial number, so that
+ * swapped, repeated or missing blocks are detected too.
  */
 #include "base/sink.h"
 
@@ -53,7 +53,8 @@ struct sink {
   struct staged staged; /* being written */
   uint64_t done;        /* bytes written or read */
   uint32_t serial;
-  uint32_t at, end; /* of the buffer: next byte to write or read; bytes there are to read */
+  /* in the buffer: the next byte to write or read; the end of the bytes to read */
+  uint32_t at, end;
   char why[512];
   uint8_t buffer[SINK_BLOCK];
 };
@@ -83,7 +84,7 @@ static void fail_damaged(struct sink *sink) {
   fail(sink, "%.300s is damaged before byte %llu", sink->path, (unsigned long long)sink->done);
 }
 
-/* Closes the file; what was not renamed is removed. */
+/* Closes the file, and removes it if it is an uncommitted new one. */
 static void drop(struct sink *sink) {
   if (sink->file >= 0)
     close(sink->file);
@@ -203,7 +204,7 @@ static void write_block(struct sink *sink) {
   sink->at = 0;
 }
 
-/* The next block comes into the buffer; false: it is the end, or something failed. */
+/* Reads the next block into the buffer. False at the end block, or on failure. */
 static bool read_block(struct sink *sink) {
   struct block block;
   sink->at = sink->end = 0;
@@ -248,7 +249,7 @@ void sink_take(struct sink *sink, void *bytes, size_t n) {
   while (n > 0 && !sink->failed) {
     size_t left = sink->end - sink->at, some = n < left ? n : left;
     if (left == 0 && !read_block(sink)) {
-      fail_damaged(sink); /* the end, where more was expected */
+      fail_damaged(sink); /* the file ended early */
       break;
     }
     memcpy(to, sink->buffer + sink->at, some);
@@ -288,7 +289,7 @@ static bool commit_written(struct sink *sink) {
 }
 
 bool sink_commit(struct sink *sink) {
-  if (sink->direction == IDLE) /* it was done */
+  if (sink->direction == IDLE) /* already committed or dropped */
     return !sink->failed;
   return sink->direction == READS ? commit_read(sink) : commit_written(sink);
 }

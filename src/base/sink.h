@@ -1,16 +1,14 @@
-/* sink.h - binary files that are whole or refused, for what a search saves of itself.
+/* sink.h - checksummed binary files for checkpoints, which are either complete or refused.
  *
- * A stream of bytes in checked blocks after a header with a format number. It is written to
- * a staged file (staged.h), flushed to the disk and renamed only when it is complete, so a
- * process killed at any moment leaves the file of before or the new one. Reading refuses
- * foreign, older, truncated and damaged files; no byte is handed out before its block's
- * checksum was compared.
+ * A file is a header with a format number, followed by a byte stream in checksummed blocks. It
+ * is staged (staged.h), flushed to disk and renamed only when complete, so a process killed at
+ * any moment leaves either the old file or the new one. Reading refuses foreign, outdated,
+ * truncated and damaged files, and returns no byte before its block is verified.
  *
- * The first failure is kept, and after it nothing more is written, and only zeros are read:
- * one look at the end is enough (but for numbers that decide how much memory is taken: see
- * sink_take_count()). sink_pass() goes in either direction, so that one function can save
- * and load. Numbers are written as this machine holds them; a machine of the other byte order
- * refuses the file.
+ * The first failure is sticky: afterwards nothing is written and only zeros are read, so one
+ * check at the end is enough. The exception is a number that sizes an allocation: see
+ * sink_take_count(). sink_pass() works in either direction, so that one function can both save
+ * and load. Numbers are in native byte order; a machine with the other order refuses the file.
  */
 #ifndef CAIRN_BASE_SINK_H
 #define CAIRN_BASE_SINK_H
@@ -19,32 +17,32 @@
 
 struct sink;
 
-/* The sink has a buffer of a block, taken here so that it can be used when memory is short.
- * NULL: the budget is exhausted. Closing drops a file that was not committed. */
+/* Allocates the block buffer now, so that the sink still works when memory is short. NULL if
+ * the budget is exhausted. Closing discards an uncommitted file. */
 struct sink *sink_open(struct budget *);
 void sink_close(struct sink *);
 
-/* Begins a new file, or opens one for reading; `path` must stay until the sink is done with
- * it. False: sink_why(). */
+/* Begins a new file, or opens one for reading. `path` must stay valid while the file is in use.
+ * On failure, see sink_why(). */
 bool sink_create(struct sink *, const char *path, uint32_t format);
 /* Accepts the formats from `oldest` to *format, and sets *format to that of the file. */
 bool sink_read(struct sink *, const char *path, uint32_t oldest, uint32_t *format);
 
-/* Of a file being written: all that was put is on the disk under its name. Of one being read:
- * all was taken, and the file ends here. False if anything failed since it was begun; then a
- * file being written is gone, and one that it was to replace is as it was. */
+/* When writing, puts the complete file on disk under its name. When reading, checks that all of
+ * it was read. False if anything failed since it was opened; a new file is then discarded, and
+ * the one it was to replace is unchanged. */
 bool sink_commit(struct sink *);
 
-/* Ends it without that: a file being written is gone. */
+/* Ends the file without committing it; a new file is discarded. */
 void sink_drop(struct sink *);
 
 /* False once something failed. */
 bool sink_is_fine(const struct sink *);
-/* A sentence without an end: what failed, with the path; valid until the next file. */
+/* Describes the failure, with the path and without a full stop. Valid until the next file. */
 const char *sink_why(const struct sink *);
 /* Bytes of the file so far. */
 uint64_t sink_bytes(const struct sink *);
-/* Fails the file for a reason of the user's of the sink: "FILE `what`". */
+/* Fails the file for a reason of the caller's. The message is the path followed by `what`. */
 void sink_refuse(struct sink *, const char *what);
 
 /* Whether it is being read. */
@@ -54,17 +52,18 @@ bool sink_is_read(const struct sink *);
 void sink_set_unnamed(struct sink *);
 bool sink_is_unnamed(const struct sink *);
 
-/* Reading this file fails as soon as `stops`, which is called before each block, is not 0. */
+/* Makes reading this file fail as soon as `stops`, which is called before each block, returns
+ * non-zero. */
 void sink_stop_by(struct sink *, int32_t (*stops)(void *context), void *context);
 /* True if that is why it failed. */
 bool sink_is_stopped(const struct sink *);
 
-/* A name of at most 15 characters between parts: written, or compared with what is there. */
+/* Writes a section name of at most 15 characters or, when reading, checks it. */
 void sink_section(struct sink *, const char *name);
 
 void sink_put(struct sink *, const void *bytes, size_t n);
 void sink_take(struct sink *, void *bytes, size_t n);
-/* Puts or takes. */
+/* Writes or reads, according to the direction of the sink. */
 void sink_pass(struct sink *, void *bytes, size_t n);
 
 static inline void sink_put_number(struct sink *sink, uint64_t number) {
@@ -81,12 +80,13 @@ static inline void sink_pass_number(struct sink *sink, uint64_t *number) {
   sink_pass(sink, number, sizeof *number);
 }
 
-/* A number that is at most `most`, else the file is refused, and it is 0. */
+/* Reads a number. If it exceeds `max`, refuses the file and returns 0. */
 uint64_t sink_take_count(struct sink *, uint64_t most);
-/* The same in either direction. */
+/* Writes a number, or reads it like sink_take_count(). */
 void sink_pass_count(struct sink *, uint64_t *, uint64_t most);
 
-/* Puts a number, or compares it with what is there: refuses the file if they differ. */
+/* Writes a number or, when reading, refuses the file with the message `what` if it holds
+ * another. */
 void sink_same(struct sink *, uint64_t number, const char *what);
 
 #endif

@@ -1,8 +1,7 @@
-/* source.c - a model's text, and places in it.
+/* source.c - a model's text, and positions in it.
  *
- * Line starts are found once; a place is then a binary search. A
- * text that ends with a newline has an empty last line, where "unexpected end
- * of file" points.
+ * Line starts are found once, so that finding a line is a binary search. A text that ends with
+ * a newline has an empty last line, where "unexpected end of file" points.
  */
 #include "base/source.h"
 
@@ -59,7 +58,7 @@ struct input { /* a file being read */
   uint64_t device, inode;
   bool is_regular;
   char *at;
-  size_t length, capacity; /* capacity leaves room for a newline and a NUL */
+  size_t length, capacity; /* the buffer has two more bytes, for a newline and a NUL */
 };
 
 static const char *no_model(const struct stat *status) {
@@ -74,8 +73,8 @@ static const char *no_model(const struct stat *status) {
 
 static const char interrupted[] = "reading it was interrupted";
 
-/* A terminal or a pipe may keep us waiting for as long as it likes, and the user may
- * lose patience; polling in short turns, no signal falls between looking and waiting. */
+/* A terminal or a pipe may block indefinitely. Polling with a short timeout ensures that a stop
+ * request is noticed even if it arrives just before the wait. False if a stop was requested. */
 static bool wait_for_input(int file) {
   struct pollfd input = {.fd = file, .events = POLLIN};
   while (!clock_stop_requested())
@@ -84,8 +83,8 @@ static bool wait_for_input(int file) {
   return false;
 }
 
-/* Reads up to the end; if it cannot, says why. Sizes of pipes and of files that
- * grow meanwhile are not known before, hence the doubling. */
+/* Reads to the end of the file, or sets *why. The buffer doubles, because the size of a pipe or
+ * a growing file is not known in advance. */
 static bool read_all(struct arena *arena, struct input *in, const char **why) {
   for (;;) {
     if (in->length == in->capacity && in->capacity <= SOURCE_MAX) {
@@ -167,7 +166,7 @@ static struct source *make_exact(struct arena *arena, const char *name, const ch
   return source;
 }
 
-/* What takes the place of reading the file, or NULL. */
+/* An already read source to use instead of reading the file, or NULL. */
 static const struct source *find_known(struct arena *arena, const char *path, const char *name,
                                        bool exact) {
   struct arena *outer = arena_outer(arena);
@@ -188,7 +187,7 @@ struct source *source_read_as(struct arena *arena, const char *path, bool exact,
     *copy = *known;
     return add_read(arena, copy);
   }
-  /* Without O_NONBLOCK, opening a pipe that nobody writes to would not return. */
+  /* Without O_NONBLOCK, opening a pipe that has no writer would block. */
   const int flags = O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY;
   struct input in = {.file = standard ? STDIN_FILENO : open(path, flags)};
   if (in.file < 0) {
@@ -225,7 +224,7 @@ const struct source *source_of_name(struct arena *arena, const char *name) {
   return source;
 }
 
-/* The folder of a path. */
+/* Calls stat() on the folder of a path whose base name starts at `base`. */
 static bool stat_folder(const char *path, const char *base, struct stat *info) {
   char folder[4096];
   int n = snprintf(folder, sizeof folder, "%.*s.", (int)(base - path), path);
@@ -322,7 +321,7 @@ const char *source_squeeze(struct arena *arena, struct span span, uint32_t width
       break;
     const char c = next > at ? ' ' : *at;
     if (n == width) {
-      out[n] = c; /* whether the cut falls inside a character */
+      out[n] = c; /* shows whether the cut falls inside a character */
       strcpy(out + whole_characters(out, n), "…");
       return out;
     }

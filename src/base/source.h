@@ -1,7 +1,7 @@
-/* source.h - a model's text, and places in it.
+/* source.h - a model's text, and positions in it.
  *
- * A span is a half-open byte range of one source; lines and columns are worked
- * out only when something is printed. Columns count bytes from 1, tabs as one.
+ * A span is a half-open byte range of one source; lines and columns are computed only for
+ * printing. Columns count bytes from 1, tabs as one.
  */
 #ifndef CAIRN_BASE_SOURCE_H
 #define CAIRN_BASE_SOURCE_H
@@ -14,32 +14,33 @@ struct source {
   uint32_t length;
   const uint32_t *line; /* start of each line */
   uint32_t n_lines;
-  const struct source *earlier;   /* of those that were read from files into the same arena */
-  const struct source *uncleaned; /* of a pipe or standard input, which cannot be read again */
-  uint64_t device, inode;         /* of that file */
-  bool was_cleaned;               /* cleaning changed its bytes */
+  const struct source *earlier; /* the previous source read into the same arena */
+  /* original bytes of a pipe or standard input, which cannot be reread */
+  const struct source *uncleaned;
+  uint64_t device, inode; /* of the file it was read from */
+  bool was_cleaned;       /* cleaning changed its bytes */
   bool is_exact; /* it is read without cleaning, and so are the files that it includes */
 };
 
 struct span {
-  const struct source *source; /* NULL: no place */
+  const struct source *source; /* NULL if there is no position */
   uint32_t begin, end;
 };
 
-/* The largest text taken, in bytes. */
+/* The largest text accepted, in bytes. */
 #define SOURCE_MAX (256u << 20)
 
 /* Makes a source of bytes that outlive the arena (they are not copied). */
 struct source *source_make(struct arena *, const char *name, const char *text, uint32_t length);
 
-/* Reads a file ("-": standard input) into the arena. NULL with a message in
- * *why (arena-owned) if it cannot be read, is no regular text, or is too long. What the outer
- * arena has read is taken from there, since the file may have changed or been a pipe. */
+/* Reads a file ("-" for standard input) into the arena. Returns NULL, with an arena-owned
+ * message in *why, if it is unreadable, not a text file or too long. A source that the outer
+ * arena has already read is reused, since the file may have changed or been a pipe. */
 struct source *source_read(struct arena *, const char *path, const char **why);
 /* source_read() cleans the text (clean.h). With `exact` the bytes are kept, for trails and
  * checkpoints that hold a hash of them. */
 struct source *source_read_as(struct arena *, const char *path, bool exact, const char **why);
-/* As source_make(), of a clean copy. NULL with a message in *why. */
+/* Like source_make(), but makes a cleaned copy. On failure NULL, with a message in *why. */
 struct source *source_make_clean(struct arena *, const char *name, const char *text,
                                  uint32_t length, const char **why);
 
@@ -49,10 +50,10 @@ const struct source *source_of_name(struct arena *, const char *name);
 /* The part of a path after its last slash. */
 const char *source_base_name(const char *path);
 
-/* Whether two names stand for one file: equal, or both of one that is there, or would be. */
+/* True if two paths name the same regular file, or would once it is created, or are equal. */
 bool source_same_file(const char *a, const char *b);
 
-/* Whether there is a file of this name and it was read into this arena, by any name. */
+/* True if the file exists and was read into this arena, under any name. */
 bool source_was_read(struct arena *, const char *path);
 
 uint32_t source_line(const struct source *, uint32_t offset);   /* from 1 */

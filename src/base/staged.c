@@ -97,7 +97,7 @@ static bool take_unused_name(struct staged *s) {
   return false;
 }
 
-/* As far as the user and the file system are able to. */
+/* Copies the owner and mode, as far as the user's rights and the file system allow. */
 static void copy_permissions(int file, const struct stat *old) {
   if (fchown(file, old->st_uid, old->st_gid) != 0)
     (void)!fchown(file, (uid_t)-1, old->st_gid);

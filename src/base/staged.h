@@ -9,7 +9,7 @@
 #include <stdbool.h>
 
 struct staged {
-  char *target;    /* with links resolved; NULL: nothing is staged */
+  char *target;    /* with links resolved; NULL if nothing is staged */
   char *temporary; /* NULL while the file has no name */
   int file;        /* to write to */
 };

@@ -1,8 +1,7 @@
-/* terminal.c - see terminal.h.
+/* terminal.c - wraps output to the width of the terminal. See terminal.h.
  *
- * A stream of its own between the program and the file (fopencookie): so that no printf of the
- * program has to know of widths. The C library hands over whole lines, as streams to terminals
- * are line-buffered.
+ * A filter stream (fopencookie) sits between the program and the file, so that no printf has to
+ * know about widths. It is line-buffered, so it normally receives whole lines.
  */
 #include "base/terminal.h"
 
@@ -59,7 +58,8 @@ static bool put_blanks(const struct terminal_fold *fold, uint32_t n) {
   return true;
 }
 
-/* Bytes that begin here and take no column: a sequence that sets the colour. */
+/* The length of the escape sequence, such as a colour change, that starts here; 0 if there is
+ * none. */
 static size_t invisible(const char *text, size_t n) {
   size_t at = 2;
   if (n < 2 || text[0] != '\033' || text[1] != '[')
@@ -93,8 +93,8 @@ static size_t word(const char *text, size_t n) {
   return i;
 }
 
-/* Where the line goes on: below what follows the last gap of two blanks in its first three
- * fifths, or four columns further in than it begins. */
+/* The indent of continuation lines: the column after the last gap of two or more blanks in the
+ * first three fifths of the width, or else four more than the line's own indent. */
 static uint32_t hanging(const struct terminal_fold *fold, const char *text, size_t n) {
   const size_t first = blanks(text, n);
   const uint32_t most = fold->columns * 3 / 5;
@@ -110,7 +110,7 @@ static uint32_t hanging(const struct terminal_fold *fold, const char *text, size
   return column < most ? column : most;
 }
 
-/* The line has no newline. */
+/* Writes a line, given without its newline, breaking it between words. */
 static bool put_folded(const struct terminal_fold *fold, const char *text, size_t n) {
   const uint32_t indent = hanging(fold, text, n);
   uint32_t column = 0;
@@ -137,7 +137,8 @@ static bool put_line(struct terminal_fold *fold, const char *text, size_t n) {
   return (whole ? put(fold, text, n) : put_folded(fold, text, n)) && put(fold, "\n", 1);
 }
 
-/* After a return to the first column what follows is a line of its own, if nothing is shown. */
+/* Records a partial line. After a carriage return with no visible text behind it, the line
+ * counts as not yet begun. */
 static void begin_part(struct terminal_fold *fold, const char *text, size_t n) {
   const char *back = memrchr(text, '\r', n);
   const size_t from = back == NULL ? 0 : (size_t)(back - text) + 1;

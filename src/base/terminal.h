@@ -1,8 +1,7 @@
-/* terminal.h - how wide the terminal is, and lines that fit it.
+/* terminal.h - finds the width of the terminal and wraps output to it.
  *
- * What is printed for people is written without regard to width; where it goes to a terminal,
- * lines that are too long are broken between words on their way there. Pipes and files get it
- * as it is.
+ * Messages are written without regard to width. On a terminal, a filter stream breaks long
+ * lines between words. Output to pipes and files is unchanged.
  */
 #ifndef CAIRN_BASE_TERMINAL_H
 #define CAIRN_BASE_TERMINAL_H
@@ -11,27 +10,27 @@
 #include <stdint.h>
 #include <stdio.h>
 
-/* Columns of the terminal that the stream goes to, at least 20; 0: it goes to none, or to one
- * of unknown width. The variable COLUMNS of the environment takes precedence over what the
- * terminal says. Streams of terminal_fold() are known as well if they are stdout or stderr. */
+/* The width of the stream's terminal, at least 20; 0 if it is not a terminal or the width is
+ * unknown. The environment variable COLUMNS takes precedence. Also works for a stream from
+ * terminal_fold() that has replaced stdout or stderr. */
 uint32_t terminal_columns(FILE *);
 
-/* Whether the stream goes to a terminal; the same streams are known. */
+/* True if the stream goes to a terminal. Works for the same streams. */
 bool terminal_is(FILE *);
 
-/* What such a stream knows. */
+/* The state of a wrapping stream. */
 struct terminal_fold {
   int to;
   uint32_t columns;
-  bool is_copied; /* the line before ended in a colon */
-  bool is_begun;  /* a part of this line was written already */
+  bool is_copied; /* the previous line ended in a colon */
+  bool is_begun;  /* part of this line has already been written */
 };
 
-/* A stream to the same file, whose lines are broken at that width; NULL: no memory. It is open
- * until the program ends, and flushed by what ends it, so the structure has to last as long. A
- * line goes on below its text where it has a name in front of that, else four columns further
- * in. Left whole: a line after one that ends in a colon, which is there to be copied; a line of
- * which a part was flushed before; words that are too long. */
+/* Returns a stream to the same file that wraps lines at `columns`, or NULL if memory ran out.
+ * It stays open until the program exits, so the struct must last as long. Continuation lines
+ * align with the text after a leading label, or else are indented by four columns. Never broken
+ * are a line that follows one ending in a colon (it is meant to be copied), a line that was
+ * partly flushed, and overlong words. */
 FILE *terminal_fold(struct terminal_fold *, FILE *, uint32_t columns);
 
 #endif

@@ -1,8 +1,8 @@
 /* text.c - a growing byte string.
  *
- * The room doubles, so that appending is cheap on average. A text that failed
- * keeps what it has: a half-made program is never handed on, because callers ask
- * for `failed` once at the end.
+ * The capacity doubles, so that appending is cheap on average. A failed text keeps its
+ * contents; callers must check `failed` at the end, so that a half-generated program is never
+ * used.
  */
 #include "base/text.h"
 
@@ -20,7 +20,7 @@ void text_free(struct text *text) {
   text_init(text, text->budget, text->purpose);
 }
 
-/* Makes room for `more` bytes and the NUL after them. */
+/* Ensures capacity for `more` bytes and the NUL after them. */
 static bool reserve(struct text *text, size_t more) {
   if (text->failed)
     return false;
@@ -64,7 +64,7 @@ void text_printf(struct text *text, const char *format, ...) {
 void text_vprintf(struct text *text, const char *format, va_list arguments) {
   va_list again;
   va_copy(again, arguments);
-  /* Most pieces are short: try what room there is first. */
+  /* Most fragments are short, so try the available space first. */
   if (reserve(text, 64)) {
     const size_t room = text->capacity - text->length;
     const int n = vsnprintf(text->at + text->length, room, format, arguments);

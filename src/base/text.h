@@ -1,8 +1,7 @@
 /* text.h - a growing byte string for building output and generated code.
  *
- * Counted memory; once an append fails for lack of it the text is marked
- * `failed`, stays valid and ignores further appends, so that callers check once
- * at the end.
+ * Its memory is charged to a budget. Once an append fails, the text is marked `failed`, stays
+ * valid and ignores further appends, so that callers check once at the end.
  */
 #ifndef CAIRN_BASE_TEXT_H
 #define CAIRN_BASE_TEXT_H

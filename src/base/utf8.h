@@ -1,4 +1,4 @@
-/* utf8.h - characters of a text, which may be anything. */
+/* utf8.h - UTF-8 helpers that accept arbitrary bytes. */
 #ifndef CAIRN_BASE_UTF8_H
 #define CAIRN_BASE_UTF8_H
 
@@ -7,7 +7,7 @@
 #include <stdint.h>
 #include <string.h>
 
-/* The length of the UTF-8 sequence at `text`, or 0: it is none (RFC 3629). */
+/* The length of the UTF-8 sequence at `text`, or 0 if it is invalid (RFC 3629). */
 static inline uint32_t utf8_length(const unsigned char *text) {
   unsigned char a = text[0];
   if (a < 0x80)
@@ -25,7 +25,7 @@ static inline uint32_t utf8_length(const unsigned char *text) {
   return length;
 }
 
-/* The same of a text that ends after `room` bytes, of which there is one at least. */
+/* Like utf8_length(), but reads at most `length` bytes, which must be at least 1. */
 static inline uint32_t utf8_length_within(const char *text, size_t room) {
   unsigned char copy[5] = {0};
   memcpy(copy, text, room < 4 ? room : 4);
@@ -37,7 +37,7 @@ static inline bool utf8_begins(char byte) {
   return ((unsigned char)byte & 0xC0) != 0x80;
 }
 
-/* How many begin in the text: its columns, as far as each takes one. */
+/* The number of characters in the text, which is its width if each takes one column. */
 static inline int utf8_width(const char *text) {
   int n = 0;
   for (; *text != '\0'; text++)

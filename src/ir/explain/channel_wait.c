@@ -1,13 +1,15 @@
-/* channel_wait.c - what a channel operation waits for: room, a message, a partner. */
+/* channel_wait.c - explains what a blocked channel operation waits for: free capacity, a
+ * matching message, or a rendezvous partner. */
 #include "ir/explain/channel_wait.h"
 
 #include <stdio.h>
 
 #define MESSAGE_WIDTH 200u
 
-/* An operation of either kind: on a channel that the edge names, or one given by number. */
+/* A send or receive, whether the edge names its channel (DVE) or computes its number
+ * (Promela). */
 struct deed {
-  uint32_t channel; /* an index into the notes; TS_NONE: none */
+  uint32_t channel; /* an index into ts_notes.channel, or TS_NONE */
   bool sends;
 };
 
@@ -54,7 +56,7 @@ static const char *message_text(struct arena *arena, const struct evaluation *e,
   return text;
 }
 
-/* What the receive asks of a message: the values that are not constants. */
+/* Lists the non-constant values that the receive matches against. */
 static const char *wanted(struct arena *arena, const struct evaluation *e,
                           const struct ir_operation *o) {
   const char *text = "";
@@ -94,15 +96,16 @@ static const char *send(struct arena *arena, const struct evaluation *e,
                       n == 1 ? "" : "s");
 }
 
-/* ---- handshakes ---- */
+/* ---- rendezvous ---- */
 
 struct partner {
-  const char *name; /* of who waits for the other half; NULL: nobody does */
-  bool is_open;     /* and its guard holds */
+  const char *name; /* a process that is at the opposite operation, or NULL */
+  bool is_open;     /* its guard is not known to be false */
   uint32_t line;
 };
 
-/* Whether the process of `other` has an edge here that is the other half. */
+/* Records in *out an edge from the current location of `other` that has the opposite operation,
+ * preferring one whose guard holds. */
 static void find_in(const struct evaluation *e, const struct evaluation *other,
                     const struct ir_process *p, const char *name, struct deed deed,
                     struct partner *out) {

@@ -1,4 +1,4 @@
-/* evaluate.c - expressions of the model evaluated in a state, as types.h defines them. */
+/* evaluate.c - evaluates expressions of the model in a state, with the semantics of types.h. */
 #include "ir/explain/evaluate.h"
 
 #include "ir/model/static_value.h"
@@ -29,7 +29,7 @@ uint32_t evaluate_live(const struct evaluation *e) {
   return before + e->born;
 }
 
-/* How far the slots of a seat are from those that the template's fields name. */
+/* The offset of an instance's slots from the slot numbers given in its template. */
 static uint32_t further(const struct ir_seat *seat) {
   return seat == NULL ? 0 : seat->first_slot - seat->process->frame_slot;
 }
@@ -39,8 +39,8 @@ uint32_t evaluate_location(const struct evaluation *e, const struct ir_process *
   return (uint32_t)ts_value(&e->shape->slot[p->location_slot + further(seat)], e->state);
 }
 
-/* The process that a FOREIGN, NUMBER or LOCATED is about: a live instance of the template, and
- * its number. */
+/* The live instance that a FOREIGN, NUMBER or LOCATED expression refers to, or NULL. *number
+ * receives its process number. */
 static const struct ir_seat *other_seat(const struct evaluation *e, const struct ir_expr *x,
                                         uint32_t *number) {
   uint32_t from = 0, to = e->model->n_slots;
@@ -141,7 +141,7 @@ static struct ir_value polled(const struct evaluation *e, const struct ir_operat
   return value_known(0);
 }
 
-/* ---- all ---- */
+/* ---- expressions ---- */
 
 static struct ir_value leaf(const void *context, const struct ir_expr *x) {
   const struct evaluation *e = context;
@@ -185,9 +185,9 @@ struct ir_value evaluate(const struct evaluation *e, const struct ir_expr *x) {
   return value_of(x, leaf, e);
 }
 
-/* ---- what fails ---- */
+/* ---- model errors ---- */
 
-/* Whether the operands have values, but the operator has none for them. */
+/* True if the operands have values, but the operator is undefined for them. */
 static bool fails_itself(const struct evaluation *e, const struct ir_expr *x) {
   uint32_t number;
   if (x->kind == IR_FOREIGN || x->kind == IR_NUMBER)

@@ -1,8 +1,9 @@
-/* explain.c - who waits for what in a state of a checked model: for ts/describe/explain.h.
+/* explain.c - implements ts/describe/explain.h for the IR: what each process waits for in a
+ * state, and the values behind a violation.
  *
- * Of each process the edges that leave its control location are looked at as the language
- * defines them: the guard, then the channel operation, then what the system as a whole asks.
- * The first thing that is missing is what the statement waits for.
+ * Each edge that leaves a process's location is tested in order: its guard, the `provided`
+ * clause, and then its termination or channel operation. The first test that fails is reported
+ * as the reason why the statement is blocked.
  */
 #include "ir/explain/channel_wait.h"
 #include "ir/explain/failing.h"
@@ -13,7 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Statements of one process that are listed. */
+/* The most statements listed for one process. */
 #define EXPLAIN_MOST 12u
 
 struct waiting {
@@ -27,8 +28,8 @@ struct waiting {
   } need;
 };
 
-/* Processes that were started later and are still there: the end of one has to wait for them.
- */
+/* Names the next younger process, which must terminate before this one can. Returns "" if there
+ * is none. */
 static const char *younger(const struct waiting *w) {
   const uint32_t next = w->e.self + 1;
   const struct ir_seat *seat = evaluate_seat(w->e.model, w->e.shape, w->e.state, next);
@@ -38,7 +39,7 @@ static const char *younger(const struct waiting *w) {
                       seat->process->name, next);
 }
 
-/* What an edge has to wait for; "": nothing that is known. */
+/* Why the edge is blocked, or "" if no reason is known. */
 static const char *waits_for(const struct waiting *w, const struct ir_edge *edge) {
   const struct ir_expr *provided = w->process->provided;
   struct ir_value value = {1, true};
@@ -60,7 +61,7 @@ static const char *waits_for(const struct waiting *w, const struct ir_edge *edge
   return channel_wait(w->arena, &w->e, edge);
 }
 
-/* A statement that waits for the same as another one at the same place is listed once. */
+/* Equal statements on one line that are blocked for the same reason are listed once. */
 static bool is_listed(const struct waiting *w, const struct ts_need *need) {
   for (uint32_t i = 0; i < w->need.n; i++)
     if (w->need.at[i].place.line == need->place.line &&
@@ -136,7 +137,7 @@ static const char *fault(const struct ts_explain *x, const uint8_t *before,
   return failing_values(x, before, part, arena);
 }
 
-/* ---- what there is to check ---- */
+/* ---- counting what the model checks ---- */
 
 static int by_place(const void *a, const void *b) {
   const struct span *x = a, *y = b;
@@ -158,7 +159,8 @@ static void add_asserts(const struct ir_model *m, const struct ir_process *p,
         *ARENA_PUSH(m->arena, spans) = ir_plain_edge(p, i)->effect[k].span;
 }
 
-/* An assertion of an inline is one, however often that is called. */
+/* Counts distinct spans, so that an assertion in an inline counts once however often it is
+ * expanded. */
 static uint32_t different(struct spans *spans) {
   uint32_t n = 0;
   if (spans->n > 0)

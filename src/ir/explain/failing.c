@@ -1,10 +1,10 @@
-/* failing.c - with which values a statement failed.
+/* failing.c - finds the values with which a statement failed.
  *
- * The compiled code tells only which statement it was. Where the event has several, those
- * before it are done once more here, on a copy of the state: assignments, moves of control,
- * messages, new processes (of which no more is known then than that they live). If one of them
- * does more (a sorted send, C text), nothing is known of the values after it, and nothing is
- * said.
+ * The compiled code reports only which statement failed. The earlier statements of the event
+ * are therefore replayed on a copy of the state: assignments, changes of location, messages,
+ * and process creation (which records only that the process exists). After a statement that
+ * cannot be replayed, such as a sorted send or embedded C, the values are unknown and no
+ * explanation is given.
  */
 #include "ir/explain/failing.h"
 
@@ -13,15 +13,15 @@
 struct replay {
   struct arena *arena;
   struct evaluation e;
-  uint8_t *state; /* the same as e.state */
+  uint8_t *state; /* a writable alias of e.state */
   struct ts_place fault;
-  int32_t *passed;   /* by a handshake, or NULL */
-  uint32_t n_passed; /* 0: none is under way */
+  int32_t *passed;   /* the message of a rendezvous, or NULL */
+  uint32_t n_passed; /* 0 unless a rendezvous is in progress */
 };
 
-/* ---- doing ---- */
+/* ---- replay ---- */
 
-/* A value as it is kept: cut to the bits of the slot. */
+/* Stores a value, truncated to the width of the slot. */
 static void put(struct replay *r, uint32_t slot, int32_t value) {
   const struct ts_slot *s = &r->e.shape->slot[slot];
   ts_write(r->state + s->offset, s->bytes, (uint32_t)ir_cut(value, s->bits, s->is_signed));
@@ -35,7 +35,7 @@ static bool assign(struct replay *r, const struct ir_expr *target, struct ir_val
   return true;
 }
 
-/* The message leaves the channel; those after it move up. */
+/* Removes a message from a channel that holds n, and shifts the later ones forward. */
 static void take(struct replay *r, const struct ts_channel *c, uint32_t message, uint32_t n) {
   const struct ts_slot *slot = r->e.shape->slot;
   for (uint32_t f = 0; f < c->n_fields; f++)
@@ -80,7 +80,7 @@ static bool send(struct replay *r, const struct ir_operation *o, const struct ts
   return true;
 }
 
-/* ---- handshakes ---- */
+/* ---- rendezvous ---- */
 
 static bool pass(struct replay *r, const struct ir_operation *o, const struct ts_channel *c) {
   if (o->n_values != c->n_fields)
@@ -109,7 +109,7 @@ static bool accept(struct replay *r, const struct ir_operation *o) {
   return true;
 }
 
-/* Does what an edge does with channels. False: what comes of it is not known. */
+/* Replays the edge's channel operation. False if its result is unknown. */
 static bool do_operation(struct replay *r, const struct ir_edge *edge) {
   if (edge->operation == NULL)
     return edge->sync == IR_NO_SYNC;
@@ -124,9 +124,9 @@ static bool do_operation(struct replay *r, const struct ir_edge *edge) {
                                   : receive(r, edge->operation, c, n);
 }
 
-/* ---- what fails ---- */
+/* ---- finding the failure ---- */
 
-/* Whether something in the span is at the place of the fault. */
+/* True if the span begins at the position of the fault, or if that position is unknown. */
 static bool is_there(const struct replay *r, struct span span) {
   const struct ts_place place = ir_place(span);
   return r->fault.file == NULL ||
@@ -142,7 +142,7 @@ static const char *out_of_values(struct replay *r, const struct ir_expr *x) {
   return *values == '\0' ? NULL : values;
 }
 
-/* What is wrong with an effect; NULL: nothing that is known. */
+/* Explains why an effect fails, or returns NULL if it is not known to. */
 static const char *effect_failure(struct replay *r, const struct ir_effect *effect) {
   if (effect->kind == IR_ASSERT && is_there(r, effect->span)) {
     const struct ir_value value = evaluate(&r->e, effect->value);
@@ -162,7 +162,7 @@ static const char *effect_failure(struct replay *r, const struct ir_effect *effe
   return why;
 }
 
-/* A channel that is given by a number, which is none of a channel. */
+/* Explains a channel expression that denotes no channel, or returns NULL. */
 static const char *no_channel(struct replay *r, const struct ir_operation *o) {
   if (o->channel == NULL || evaluate_channel(&r->e, o->channel) != TS_NONE)
     return NULL;
@@ -170,14 +170,14 @@ static const char *no_channel(struct replay *r, const struct ir_operation *o) {
   return why != NULL ? why : reason_number(r->arena, &r->e, o->channel);
 }
 
-/* Its number is the next one, for the youngest process ends first. */
+/* The new process gets the next number, because processes terminate youngest first. */
 static bool begin_process(struct replay *r, const struct ir_expr *target) {
   const struct ir_value number = {(int32_t)evaluate_live(&r->e), true};
   r->e.born++;
   return target == NULL || assign(r, target, number);
 }
 
-/* Does an effect. False: its result is not known. */
+/* Replays an effect. False if its result is unknown. */
 static bool do_effect(struct replay *r, const struct ir_effect *effect) {
   if (effect->kind == IR_RUN)
     return begin_process(r, effect->target);
@@ -186,7 +186,8 @@ static bool do_effect(struct replay *r, const struct ir_effect *effect) {
   return effect->kind == IR_ASSERT || effect->kind == IR_PRINT;
 }
 
-/* What in an edge fails; otherwise it is done, as far as that is known (*goes_on). */
+/* Explains why the edge fails. Otherwise replays it and returns NULL, with *replayed false if
+ * its result is unknown. */
 static const char *edge_failure(struct replay *r, const struct ir_edge *edge, bool *goes_on) {
   const char *why = failure(r, edge->guard);
   const struct ir_operation *o = edge->operation;
@@ -207,7 +208,7 @@ static const char *edge_failure(struct replay *r, const struct ir_edge *edge, bo
   return why;
 }
 
-/* The process is where the edge leads. */
+/* Moves the process to the target of the edge. */
 static void move(struct replay *r, const struct ir_move *move) {
   const struct ir_process *p = move->process;
   const uint32_t shift = r->e.seat == NULL ? 0 : r->e.seat->first_slot - p->frame_slot;

@@ -1,4 +1,4 @@
-/* failing.h - with which values a statement failed. Private to this folder. */
+/* failing.h - finds the values with which a statement failed. Private to this folder. */
 #ifndef CAIRN_IR_EXPLAIN_FAILING_H
 #define CAIRN_IR_EXPLAIN_FAILING_H
 
@@ -6,12 +6,13 @@
 
 #include "ts/describe/explain.h"
 
+/* What ts_explain.model points to. */
 struct explained {
   const struct ir_model *model;
   const struct ir_actions *actions;
 };
 
-/* As ts_explain.fault. */
+/* Implements ts_explain.fault. */
 const char *failing_values(const struct ts_explain *, const uint8_t *before,
                            const struct ts_event_part *, struct arena *);
 

@@ -1,15 +1,14 @@
-/* reason.c - why a condition does not hold in a state, in the words of the model.
+/* reason.c - explains, in terms of the model's text, why a condition is false in a state.
  *
- * Of a conjunction only the parts that are false matter. A comparison with a constant is
- * answered by the value of its other side, any other condition by the values of the variables
- * in it.
+ * Only the false parts of a conjunction are shown. A comparison with a constant is explained by
+ * the value of its other side, and any other condition by the values of its variables.
  */
 #include "ir/explain/reason.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#define REASON_WIDTH 160u /* of the text of one condition */
+#define REASON_WIDTH 160u /* bytes of the text of one condition */
 #define REASON_MOST  8u   /* values that are listed */
 
 const char *reason_text(struct arena *arena, const struct ir_expr *x) {
@@ -20,7 +19,7 @@ const char *reason_text(struct arena *arena, const struct ir_expr *x) {
 
 /* ---- values ---- */
 
-/* NULL: none is known. */
+/* The type of a variable reference; NULL for other expressions. */
 static const struct ir_type *type_of(const struct ir_expr *x) {
   if (x->kind == IR_FOREIGN)
     x = x->b;
@@ -41,7 +40,8 @@ const char *reason_value(struct arena *arena, const struct evaluation *e,
   return arena_printf(arena, "%d", (int)value);
 }
 
-/* Each thing in an expression that has a value of its own, in the order of the text. */
+/* Collects "name = value" for the variables and similar terms of an expression, in source
+ * order. */
 struct values {
   struct arena *arena;
   const struct evaluation *e;
@@ -115,7 +115,8 @@ static bool is_constant(const struct ir_expr *x) {
   return x->kind == IR_CONST || (x->kind == IR_VARIABLE && x->variable->is_const);
 }
 
-/* " (right = 2)": what the side that has the value is made of, unless that is all of it. */
+/* The values from which `side` is computed, such as " (right = 2)". Returns "" for a plain
+ * variable. */
 static const char *parts(struct arena *arena, const struct evaluation *e,
                          const struct ir_expr *side) {
   struct values v = {.arena = arena, .e = e, .text = ""};
@@ -181,7 +182,7 @@ const char *reason_number(struct arena *arena, const struct evaluation *e,
                       is_constant(x) ? "" : parts(arena, e, x));
 }
 
-/* Whose number it is, which should be that of a process of another type. */
+/* Explains a remote reference whose process does not exist or has another type. */
 static const char *no_process(struct arena *arena, const struct evaluation *e,
                               const struct ir_expr *x) {
   if (x->a == NULL)
@@ -220,7 +221,7 @@ const char *reason_failure(struct arena *arena, const struct evaluation *e,
                               parts(arena, e, index));
   }
   if (is_constant(failing->a) && is_constant(failing->b))
-    return NULL; /* the text says it */
+    return NULL; /* the source text already shows the values */
   const char *sign = failing->kind == IR_DIV   ? "/"
                      : failing->kind == IR_MOD ? "%"
                      : failing->kind == IR_SHL ? "<<"

@@ -1,27 +1,29 @@
-/* reason.h - why a condition does not hold in a state, in the words of the model. Private to
- * this folder. */
+/* reason.h - explains, in terms of the model's text, why a condition is false in a state.
+ * Private to this folder. */
 #ifndef CAIRN_IR_EXPLAIN_REASON_H
 #define CAIRN_IR_EXPLAIN_REASON_H
 
 #include "ir/explain/evaluate.h"
 
-/* "fork[right] == 0, is 1 (right = 2)": of a condition whose value is 0 or not known. */
+/* Explains a condition that is false or unknown: "fork[right] == 0, is 1 (right = 2)". */
 const char *reason_condition(struct arena *, const struct evaluation *, const struct ir_expr *);
 
-/* "x = 1, y = 2": the variables in it, each once; "" where there are none. */
+/* Lists each variable of the expression once: "x = 1, y = 2". Returns "" if there are none. */
 const char *reason_values(struct arena *, const struct evaluation *, const struct ir_expr *);
 
-/* A value as the language writes what the expression stands for. */
+/* Formats a value of the expression, using the name of a channel or a symbolic constant if its
+ * type has one. */
 const char *reason_value(struct arena *, const struct evaluation *, const struct ir_expr *,
                          int32_t value);
 
 /* The text of an expression as the user wrote it, on one line. */
 const char *reason_text(struct arena *, const struct ir_expr *);
 
-/* "x + 10 is 260 (x = 250)"; NULL where that is not known. */
+/* Describes the value: "x + 10 is 260 (x = 250)". NULL if it is unknown. */
 const char *reason_number(struct arena *, const struct evaluation *, const struct ir_expr *);
 
-/* What evaluating the expression fails at: "index = 5"; NULL: it does not fail. */
+/* Explains why evaluating the expression fails: "the index i is 5". NULL if it does not fail,
+ * or if the source text already shows why. */
 const char *reason_failure(struct arena *, const struct evaluation *, const struct ir_expr *);
 
 #endif
