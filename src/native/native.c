@@ -1,7 +1,7 @@
-/* native.c - from the checked model to a ts: layout, actions, facts, C text, code.
+/* native.c - turns the IR into a ts: layout, actions, analyses, C text and machine code.
  *
- * The passes over the model work in its arena and come first; what has to be
- * given back is taken only after them.
+ * The passes over the model allocate in its arena and run first. Resources that must be
+ * released explicitly are acquired only afterwards.
  */
 #include "native/native.h"
 
@@ -18,15 +18,15 @@
 #include <string.h>
 
 struct native {
-  const char *unable; /* to go backward: why */
+  const char *unable; /* why predecessors cannot be computed, or NULL */
   struct budget *budget;
   struct ts ts;
-  struct ts *outer; /* around it; NULL: nothing */
+  struct ts *outer; /* the decorator around `ts` (ts/unmatched.h), or NULL */
   struct build *build;
   double emit;
 };
 
-/* The reason in memory that outlives this call; without words, memory ran out. */
+/* Copies a reason into the arena and frees it. An empty reason means that memory ran out. */
 static struct native_failure keep_reason(struct arena *arena, struct reason *reason) {
   struct native_failure kept = {"the memory budget is exhausted", true};
   if (reason->text.length > 0 && !reason->text.failed) {
@@ -37,14 +37,14 @@ static struct native_failure keep_reason(struct arena *arena, struct reason *rea
   return kept;
 }
 
-/* ---- going backward ---- */
+/* ---- predecessors ---- */
 
 static int32_t predecessors(const struct ts *ts, const uint8_t *state, uint32_t length,
                             struct ts_event *cursor, struct ts_batch *out) {
   return undo_predecessors(ts->self, ts, state, length, cursor, out);
 }
 
-/* The compiled code looks at places of processes that do not live, too, which are zero. */
+/* The compiled code also reads unused process slots, so a short state is padded with zeros. */
 static uint32_t n_compiled(const struct ts *ts, const uint8_t *state, uint32_t length) {
   uint64_t row[TS_MAX_BYTES / 8];
   const struct ts_code *code = ts_code(ts);
@@ -84,8 +84,9 @@ static const struct ts_code backward = {.predecessors = predecessors,
                                         .n_sources = n_sources,
                                         .undo = undo};
 
-/* ---- all ---- */
+/* ---- opening and closing ---- */
 
+/* Prints and compiles the code of a model that is laid out. NULL on failure. */
 static struct native *open_shape(struct ir_model *model, const struct ir_actions *actions,
                                  struct ts_shape *shape, const struct native_options *options,
                                  struct budget *budget, struct reason *why) {
@@ -117,7 +118,7 @@ static struct native *open_shape(struct ir_model *model, const struct ir_actions
   return NULL;
 }
 
-/* Where some bytes of the state do not tell it from others. */
+/* Adds the decorator for UnMatched data, if there is any. False if the budget is exhausted. */
 static bool wrap(const struct ir_model *model, struct native *native) {
   uint32_t n = 0;
   const struct ts_range *range = model->embedded == NULL ? NULL : pieces_unmatched(model, &n);
@@ -131,9 +132,9 @@ bool native_prepare(struct ir_model *model, const struct native_options *options
   return model->embedded == NULL || pieces_open(model, options, budget, failure);
 }
 
-/* Merges first: what is merged must not depend on what is cleared, for a counterexample is gone
- * again in the model that merges but does not clear.
- */
+/* Applies the requested reductions and returns the actions. Merging comes first and must not
+ * depend on the resetting of dead variables, because a counterexample is replayed in a model
+ * that merges but does not reset. */
 static const struct ir_actions *reduce(struct ir_model *model, const struct ts_shape *shape,
                                        const char **why) {
   if (model->reductions & IR_MERGE) {
@@ -207,7 +208,7 @@ static uint32_t initial_fault(const struct ir_model *model, const struct ts *ts)
   return fault;
 }
 
-/* An error of a state needs a property whose evaluation can report it. */
+/* A model error in a state is reported through a property, so the model needs at least one. */
 static void ensure_property(struct ir_model *model) {
   if (model->n_properties > 0)
     return;
@@ -219,7 +220,8 @@ static void ensure_property(struct ir_model *model) {
   model->n_properties = 1;
 }
 
-/* A model whose initial values fail is compiled again, to one state with that model error. */
+/* If the initial values raise a model error, the model is compiled again as a single state that
+ * reports this error. */
 struct native *native_open(struct ir_model *model, const struct native_options *options,
                            struct budget *budget, struct native_failure *failure) {
   struct native *native = open_model(model, options, budget, failure);

@@ -1,11 +1,10 @@
-/* native.h - from the checked model to machine code that answers at the door.
+/* native.h - compiles a model in the IR to machine code that implements ts/ts.h.
  *
- * native_open() prints one C text per model, compiles it in memory with libtcc
- * (milliseconds, no compiler needed on the machine) and hands out a ts. Under
- * `auto` a thread waits `patience` seconds, then has the system's cc compile the
- * same text at low priority, bounded in time and memory, and swaps the result
- * in; the search notices nothing but speed. Results of cc are kept in the cache
- * folder under the hash of text, flags and compiler.
+ * native_open() prints one C text per model, compiles it in memory with libtcc, and returns a
+ * ts. This takes milliseconds and needs no installed compiler. Under `auto`, a thread waits
+ * `cc_delay` seconds and then runs the system compiler on the same text, at low priority and
+ * with bounded time and memory. The faster code replaces the old code while the search runs. It
+ * is cached under a hash of the text, the flags and the compiler.
  */
 #ifndef CAIRN_NATIVE_NATIVE_H
 #define CAIRN_NATIVE_NATIVE_H
@@ -17,25 +16,23 @@
 
 enum native_compiler { NATIVE_AUTO, NATIVE_TCC, NATIVE_CC };
 
-/* Given to initial() of a model with instances as the number of a state, this asks for the
- * model error in its initial values, or TS_NONE, instead of the length. */
+/* If this is passed as `which` to initial() of a model with instances, the result is not the
+ * length but the model error raised by the initial values, or TS_NONE. */
 #define NATIVE_INITIAL_FAULT TS_NONE
 
 struct native_options {
   enum native_compiler compiler;
   double patience;        /* seconds before cc starts under auto; 2 by default */
-  bool report_truncation; /* generated code notes values that were cut */
-  const char *cache;      /* folder; NULL: the XDG one; "": no cache */
-  uint32_t places;        /* for processes; 0: as the model seems to need */
-  struct undo *undo;      /* how it goes backward, to be compiled too; NULL: not. Set by
-                           * native_open() */
-  uint32_t failed_start;  /* 1 + the fault in the initial values, or 0. Set by native_open() */
-  bool fold_all; /* for tests: locations share code (native/emit/common/shared_cases.c) however
-                    few there are */
+  bool report_truncation; /* generated code records truncated values */
+  const char *cache;      /* directory; NULL: the XDG default; "": no cache */
+  uint32_t places;        /* 0: the layout chooses the number */
+  struct undo *undo;      /* predecessor rules to compile, or NULL; set by native_open() */
+  uint32_t failed_start;  /* 1 + the fault in the initial values, or 0; set by native_open() */
+  bool fold_all; /* for tests: use emit/common/shared_cases.c even in small processes */
 };
 
 struct native_figures {
-  double emit, tcc, cc; /* seconds; 0 for what was not done */
+  double emit, tcc, cc; /* seconds per phase; 0 if it did not run */
   bool cc_from_cache;
   bool swapped;       /* cc's code is in use */
   const char *remark; /* one line for the user ("no system compiler found; …"), or NULL */
@@ -44,34 +41,35 @@ struct native_figures {
 struct native;
 
 struct native_failure {
-  const char *why; /* a sentence, in the model's arena */
-  bool is_limit;   /* memory, disk or time ran out, or the user stopped it: no mistake */
+  const char *why; /* a sentence, allocated in the model's arena */
+  bool is_limit;   /* out of memory, disk or time, or interrupted: not an error */
 };
 
-/* The model must outlive it, and the arena is used only during this call. NULL
- * with *failure filled if the model is too large, a limit was hit, executable memory
- * is forbidden, or compiler NATIVE_CC is chosen and fails. */
+/* Compiles a model, which must outlive the result. Its arena is used only during this call.
+ * Returns NULL and fills *failure if the model is too large, a limit was hit, executable memory
+ * is forbidden, or NATIVE_CC was chosen and fails. */
 struct native *native_open(struct ir_model *, const struct native_options *, struct budget *,
                            struct native_failure *failure);
-/* No long search will use the model any more: the system's compiler is not needed. */
+/* Cancels background compilation, once no long search will use the model any more. */
 void native_retire(struct native *);
-/* Stops a compilation that is under way. */
+/* Frees the code, and stops a compilation that is under way. */
 void native_close(struct native *);
 
 struct ts *native_ts(struct native *);
-/* Why the model cannot go backward, where it cannot although that was asked for. */
+/* If predecessors were requested but cannot be computed, returns the reason. */
 const char *native_unable(const struct native *);
-/* What to ask for instead where there were too few places for processes. */
+/* The number of process slots to request after a search ran out of them. */
 uint32_t native_more_places(const struct ir_model *);
 void native_figures(const struct native *, struct native_figures *);
 
-/* What native_open() does first, for those who lay out the model themselves: C text in it is
- * compiled, and says how much of the state is its own. False with *failure filled. */
+/* The first step of native_open(), for callers that lay out the model themselves. Compiles the
+ * embedded C, which determines how many bytes it adds to the state. On failure, returns false
+ * and fills *failure. */
 bool native_prepare(struct ir_model *, const struct native_options *, struct budget *,
                     struct native_failure *);
 
-/* The C text alone, for `cairn info --code` and tests; of the options those count that say what
- * is in it. False if memory ran out. */
+/* Only prints the C text, for `cairn info --code` and tests. Options that do not affect the
+ * text are ignored. False if memory or time ran out. */
 bool native_emit(const struct ir_model *, const struct ir_actions *, struct ts_shape *,
                  const struct native_options *, struct text *out);
 

@@ -1,8 +1,8 @@
 /* pan_names.c - putrail(), Nr_Trails and uerror(). See pan_names.h.
  *
  * They are not static, so that linked files can use them. Other internals of pan have names
- * such as `depth` that a model may define itself, so they are recognised only once the compiler
- * has missed them.
+ * such as `depth` that a model may define itself, so they are recognised only when the compiler
+ * reports them as undeclared.
  */
 #include "native/pan_names.h"
 
@@ -43,7 +43,7 @@ void pan_names_take_error(struct pan_names *pan, char *sentence) {
       *c = ' ';
 }
 
-/* In quotes, or as the last word. */
+/* True if the compiler's message has the name in quotes, or as its last word. */
 static bool is_named(const char *complaint, const char *name) {
   for (const char *at = complaint; (at = strstr(at, name)) != NULL; at++) {
     const char after = at[strlen(name)];

@@ -14,11 +14,12 @@ struct pan_names {
   char error[PAN_NAMES_TEXT]; /* the argument of uerror(), or "" */
 };
 
-/* Prints the definitions of cairn_pan and of `uses` (enum ir_pan_names). */
+/* Prints the definitions of cairn_pan and of the names in `uses` (enum ir_pan_names). */
 void pan_names_define(unsigned uses, struct text *);
-/* After a call has aborted: puts the reason into PAN_NAMES_TEXT bytes. */
+/* After a call has aborted, copies the reason to `sentence` (PAN_NAMES_TEXT bytes) and clears
+ * `error`. */
 void pan_names_take_error(struct pan_names *, char *sentence);
-/* A compiler's or loader's complaint, with advice if it is about a missing name. */
+/* Returns a compiler's or loader's message, with advice if it is about a missing name. */
 const char *pan_names_explain(struct arena *, const char *complaint);
 
 #endif

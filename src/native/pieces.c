@@ -1,11 +1,11 @@
-/* pieces.c - C text of a model, compiled and callable.
+/* pieces.c - compiles and calls the fragments of embedded C (c_code and c_expr).
  *
- * It is a unit apart from the code that is generated for the model: with the headers of the
- * system, its names do not meet ours, and its variables stay where they are when ours is
- * compiled again, or laid out anew. The price is a call through a pointer and some copies of
+ * Embedded C is a translation unit separate from the generated code. It can therefore include
+ * system headers, its names cannot clash with ours, and its variables keep their addresses when
+ * the model is compiled or laid out again. The price is an indirect call and some copying of
  * variables.
  *
- * Each call is guarded: what crashes in it is an error of the model.
+ * Each call is guarded (base/guard.h), so a crash in it becomes a model error.
  */
 #include "native/pieces.h"
 
@@ -20,16 +20,17 @@
 #include <string.h>
 
 struct pieces {
-  struct ts_pieces door; /* first: the compiled model gives it back */
+  struct ts_pieces door; /* must be first: call() casts it back */
   struct budget *budget;
   struct users_code code;
-  struct untracked *untracked; /* NULL: the text has no memory of its own */
+  struct untracked *untracked; /* NULL if the code has no memory of its own */
   const struct pieces_table *table;
-  char *aborted; /* why the latest call that aborted did so; NULL: there is no uerror() */
+  char *aborted; /* message of the latest abort; NULL if uerror() is not used */
 };
 
 /* ---- calls ---- */
 
+/* arguments and result of a guarded call */
 struct calling {
   const struct pieces_table *table;
   uint8_t *row;
@@ -43,6 +44,7 @@ static void call_piece(void *context) {
   c->holds = c->table->call[c->piece](c->row, c->frame, c->self, c->live, c->value);
 }
 
+/* Implements ts_pieces.call. */
 static uint32_t call(const struct ts_pieces *door, uint32_t piece, uint8_t *row, uint32_t frame,
                      uint32_t self, uint32_t live, int32_t *value) {
   const struct pieces *p = (const struct pieces *)(const void *)door;
@@ -121,6 +123,7 @@ struct beginning {
   const char *why;
 };
 
+/* Sizes the byte array of C state k, and fetches its initial value. */
 static void take_bytes(struct beginning *b, uint32_t k) {
   struct ir_model *model = b->model;
   struct ir_variable *x = model->embedded->kept.at[k].variable;
@@ -149,13 +152,14 @@ static void begin(void *context) {
   }
 }
 
-/* Where what C keeps is as long as it is, its view is. */
+/* An opaque view covers its whole variable, whose length is known only now. */
 static void set_opaque(struct ir_embedded *c) {
   for (uint32_t i = 0; i < c->views.n; i++)
     if (c->views.at[i]->is_opaque)
       c->views.at[i]->n = c->views.at[i]->variable->length;
 }
 
+/* Runs the initialisers under a guard. On failure, returns false and fills *failure. */
 static bool start(struct ir_model *model, struct pieces *p, struct native_failure *failure) {
   struct beginning b = {model, p->table, NULL};
   const enum guard_crash crash = guard_call(begin, &b);

@@ -1,8 +1,9 @@
-/* pieces_text.c - the C text in which that of a model is compiled.
+/* pieces_text.c - prints the translation unit for a model's embedded C.
  *
- * In this order: the headers that Spin's verifiers have, what the model declares, a function
- * for each piece, and around it one that copies variables from the row and back. Where they are
- * is not known yet, and may change: a table says it.
+ * It holds, in this order: the headers that Spin's verifiers include, the model's C
+ * declarations, and for each fragment a function and a wrapper. The wrapper copies variables
+ * from the row into C structures and back. Their offsets are not known yet and may change, so
+ * the code reads them from a table.
  */
 #include "native/pieces.h"
 
@@ -29,7 +30,7 @@ static void put_line(struct text *t, struct span span) {
 
 /* ---- variables ---- */
 
-/* Whether the member has the bytes of the row. */
+/* True if the C member has the same representation as the state, so memcpy() can copy it. */
 static bool is_alike(const struct ir_view *v) {
   const struct ir_type *t = v->variable->type;
   return v->is_opaque ||
@@ -43,6 +44,7 @@ static const char *cell_type(const struct ir_type *t) {
   return bytes == 2 ? t->is_signed ? "short" : "unsigned short" : "int";
 }
 
+/* Here and below, `in` selects the direction: from the row to C if true, otherwise back. */
 static void put_copy(struct text *t, const struct ir_view *v, bool in) {
   const char *frame = v->variable->owner != NULL ? " + cairn_frame" : "";
   if (in)
@@ -53,7 +55,7 @@ static void put_copy(struct text *t, const struct ir_view *v, bool in) {
                 v->path, v->path);
 }
 
-/* One member, or each of a row. */
+/* Copies a scalar or an array element by element, converting each value. */
 static void put_cells(struct text *t, const struct ir_view *v, bool in) {
   const struct ir_type *type = v->variable->type;
   const char *frame = v->variable->owner != NULL ? " + cairn_frame" : "";
@@ -77,7 +79,7 @@ static void put_cells(struct text *t, const struct ir_view *v, bool in) {
   text_puts(t, "    }\n  }\n");
 }
 
-/* Memory that is tracked may not be there yet: then it is not copied. */
+/* Copies the memory named by c_track, unless its address is still NULL. */
 static void put_tracked(struct text *t, const struct ir_embedded *c, bool in) {
   for (uint32_t k = 0; k < c->kept.n; k++) {
     const struct ir_kept *kept = &c->kept.at[k];
@@ -101,7 +103,7 @@ static void put_view(struct text *t, const struct ir_view *v, bool in) {
     put_cells(t, v, in);
 }
 
-/* Whether it is a local variable that other processes may reach through a pointer. */
+/* True for a local variable that other processes may reach through a pointer. */
 static bool is_shared(const struct ir_view *v) {
   return v->escapes && v->variable->owner != NULL;
 }
@@ -127,8 +129,8 @@ static void put_frames(struct text *t, const struct ir_model *m) {
   }
 }
 
-/* A c_state pointer that is initialised to a variable of its own process points into the last
- * structure at first. */
+/* A c_state pointer that is initialised to a variable of its own process starts out pointing
+ * into the last structure. This prints code that redirects it to the process's own. */
 static void put_rebase(struct text *t, const struct ir_view *v) {
   const uint32_t p = v->variable->owner->index;
   text_printf(t,
@@ -143,7 +145,7 @@ static void put_rebase(struct text *t, const struct ir_view *v) {
               p, p, v->path);
 }
 
-/* The function that copies the shared variables of all live processes. */
+/* Prints the function that copies the shared variables of all live processes. */
 static void put_share(struct text *t, const struct ir_model *m, bool in) {
   const struct ir_embedded *c = m->embedded;
   text_printf(t, "static void cairn_share_%s(uchar *cairn_row, unsigned cairn_live) {\n",
@@ -166,6 +168,7 @@ static void put_share(struct text *t, const struct ir_model *m, bool in) {
   text_puts(t, "  }\n  cairn_pid = cairn_self;\n}\n");
 }
 
+/* Copies the tracked memory and all variables that a fragment may access. */
 static void put_members(struct text *t, const struct ir_embedded *c,
                         const struct ir_piece *piece, bool in) {
   bool shares = false;
@@ -184,7 +187,7 @@ static void put_members(struct text *t, const struct ir_embedded *c,
     put_tracked(t, c, in);
 }
 
-/* ---- pieces ---- */
+/* ---- fragments ---- */
 
 static void put_user_text(struct text *t, const struct ir_piece *piece) {
   const uint32_t n = piece->number;
@@ -199,7 +202,7 @@ static void put_user_text(struct text *t, const struct ir_piece *piece) {
     text_printf(t, "%s\n;\n}\n", piece->text);
     return;
   }
-  /* A pointer, or half, is true, whatever its value as an int. */
+  /* A nonzero pointer or a fraction such as 0.5 is true, even if it converts to the int 0. */
   text_printf(t, "__typeof__((%s\n) + 0) cairn_v = (%s\n);\n", piece->text, piece->text);
   text_puts(t, "return cairn_v == 0 ? 0 : (int)cairn_v != 0 ? (int)cairn_v : 1;\n}\n");
 }
@@ -226,7 +229,7 @@ static void put_piece(struct text *t, const struct ir_embedded *c,
   text_puts(t, "  return 1;\n}\n");
 }
 
-/* ---- what is kept ---- */
+/* ---- c_state and c_track ---- */
 
 static const struct ir_view *view_of(const struct ir_embedded *c, const struct ir_kept *kept) {
   uint32_t i = 0;
@@ -235,6 +238,7 @@ static const struct ir_view *view_of(const struct ir_embedded *c, const struct i
   return c->views.at[i];
 }
 
+/* Prints pieces_table.begin and pieces_table.initial. */
 static void put_begin(struct text *t, const struct ir_embedded *c) {
   text_puts(t, "static void cairn_begin(void) {\n");
   for (uint32_t i = 0; i < c->starts.n; i++)

@@ -2,7 +2,7 @@
  *
  * The memory is restored in place, because the initial state may hold pointers into it. It is
  * cut into chunks, and chunks of zeros need no copy. Small memory is compared with the snapshot
- * after every call. Larger memory is compared after the first calls of each piece, then at
+ * after every call. Larger memory is compared after the first calls of each fragment, then at
  * intervals that keep the cost per call constant, and at the end.
  */
 #include "native/untracked.h"
@@ -16,7 +16,7 @@
 enum {
   CHUNK_BYTES = 4096,
   BYTES_PER_CALL = 512,  /* compared on average */
-  EAGER_BYTES = 16 << 20 /* compared for each piece before the intervals start */
+  EAGER_BYTES = 16 << 20 /* compared for each fragment before the intervals start */
 };
 
 static const uint8_t zeros[CHUNK_BYTES];
@@ -29,11 +29,11 @@ struct chunk {
   uint8_t *at;
   size_t bytes;
   const uint8_t *initial;
-  uint8_t *marked; /* NULL: equal to `initial` */
+  uint8_t *marked; /* contents at the last TS_MEMORY_MARK; NULL: equal to `initial` */
 };
 
 struct untracked {
-  struct ts_memory memory; /* first: requests are given a pointer to it */
+  struct ts_memory memory; /* must be first: request() casts it back */
   const struct ir_model *model;
   const struct users_code *code;
   struct budget *budget;
@@ -46,7 +46,7 @@ struct untracked {
     uint32_t n, capacity;
   } chunks;
   size_t bytes;
-  int64_t *credit; /* by piece: bytes that may be compared after its calls */
+  int64_t *credit; /* by fragment: bytes that may be compared after its calls */
   uint64_t unseen; /* calls since the last comparison */
   bool has_mark;
 };
@@ -90,7 +90,7 @@ static int find_object(struct dl_phdr_info *info, size_t size, void *context) {
   return 0;
 }
 
-/* The writable segments of a shared object, except what is read-only after relocation. */
+/* Adds the writable segments of a shared object, except what is read-only after relocation. */
 static void add_segments(struct untracked *u, const void *symbol) {
   struct object object = {.symbol = (uintptr_t)symbol};
   dl_iterate_phdr(find_object, &object);
@@ -176,7 +176,7 @@ static void forget_mark(struct untracked *u) {
   u->has_mark = false;
 }
 
-/* False if the budget is exhausted. */
+/* Saves the current contents for TS_MEMORY_REWIND. False if the budget is exhausted. */
 static bool mark(struct untracked *u) {
   for (uint32_t i = 0; i < u->chunks.n && u->memory.has_changed; i++) {
     struct chunk *c = &u->chunks.at[i];

@@ -16,7 +16,7 @@ void untracked_region(void *untracked, const void *at, size_t bytes, int add);
 void untracked_snapshot(struct untracked *);
 void untracked_close(struct untracked *);
 
-/* Looks for a change after a piece has run. */
+/* Checks for a change after a fragment has run. */
 void untracked_after_call(struct untracked *, uint32_t piece);
 
 struct ts_memory *untracked_interface(struct untracked *);

@@ -36,7 +36,7 @@ static void *work(void *argument) {
   return NULL;
 }
 
-/* NULL if there is no thread. */
+/* NULL if the thread cannot be started. */
 static struct job *start(const struct apart_calls *calls, void *context, pthread_t *thread) {
   struct job *job = malloc(sizeof *job);
   if (job == NULL)
@@ -50,6 +50,7 @@ static struct job *start(const struct apart_calls *calls, void *context, pthread
   return NULL;
 }
 
+/* Waits up to POLL_NS. True if the long call has returned. */
 static bool has_begun(struct job *job) {
   struct timespec until;
   clock_gettime(CLOCK_REALTIME, &until);

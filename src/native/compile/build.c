@@ -1,13 +1,12 @@
-/* build.c - one C text, compiled at once and again by a better compiler later.
+/* build.c - compiles generated code at once with libtcc, and later with the system compiler.
  *
- * The life of a model's code under `auto`: what the cache has is used at once.
- * Otherwise libtcc's code is, and a thread waits until the search has lasted long
- * enough for a compiler to pay, runs it, and publishes the result: a store with
- * release order, matched by the load with acquire order in ts_code(), so that
- * whoever sees the pointer sees the code. The old code stays mapped until the
- * end, since a worker may be inside it.
+ * Under `auto`, cached code is used at once. Otherwise libtcc's code is used, and a thread
+ * waits until the search has lasted long enough for the system compiler to pay off, runs it,
+ * and publishes the result. Publishing is a release store that pairs with the acquire load in
+ * ts_code(), so a thread that sees the pointer also sees the code. The old code stays mapped
+ * until the end, since a worker may still be executing it.
  *
- * The thread and its owner share `figures`, `remark` and `cancel`, under the mutex.
+ * The mutex protects `stats` and `cancel`, which the thread shares with its owner.
  */
 #include "native/compile/build.h"
 
@@ -22,7 +21,7 @@
 
 #include <time.h>
 
-/* Of the thread, which only waits for the compiler, copies files and loads the result. */
+/* The thread needs little stack: it waits for the compiler, copies files and loads code. */
 #define BUILD_STACK ((size_t)256 << 10)
 
 struct build {
@@ -35,9 +34,9 @@ struct build {
   struct cache_key key;
   struct instant_code tcc;
   struct load_code cc;
-  const struct ts_code *backward;   /* or NULL */
-  struct ts_code with_tcc, with_cc; /* the codes with that */
-  struct reason note, trouble;      /* found at opening, and later; the figures' remark */
+  const struct ts_code *backward;   /* predecessor functions to add, or NULL */
+  struct ts_code with_tcc, with_cc; /* each compiler's code, with `backward` added */
+  struct reason note, trouble; /* texts for stats.remark: from opening, and from the thread */
   bool has_thread;
   pthread_t thread;
   pthread_mutex_t mutex;
@@ -50,7 +49,7 @@ static struct unit unit_of(const struct build *build) {
   return (struct unit){.text = build->source.at, .symbol = "cairn_code", .abi = TS_ABI};
 }
 
-/* ---- shared by both ways ---- */
+/* ---- used in the foreground and in the background ---- */
 
 /* Waits up to `seconds`; true when the work should end. */
 static bool stop(void *context, double seconds) {
@@ -73,7 +72,7 @@ static bool stop(void *context, double seconds) {
   return cancel || clock_stop_requested() || phase_must_end();
 }
 
-/* Shows a sentence to the user; it does not change any more. */
+/* Makes a sentence the remark for the user. The text must not change afterwards. */
 static void publish_remark(struct build *build, const struct text *sentence) {
   pthread_mutex_lock(&build->mutex);
   if (sentence->length > 0 && !sentence->failed)
@@ -81,7 +80,7 @@ static void publish_remark(struct build *build, const struct text *sentence) {
   pthread_mutex_unlock(&build->mutex);
 }
 
-/* Sets the code of the system; `with`: room to add to it. */
+/* Sets ts->code. If predecessor functions must be added, the combined table goes in *with. */
 static void set_code(const struct build *build, const struct ts_code *code,
                      struct ts_code *with) {
   if (build->backward != NULL) {
@@ -152,13 +151,14 @@ static bool use_cc(struct build *build, struct reason *why) {
 
 /* ---- in the background ---- */
 
-/* The search needs memory more than speed: the compiler runs only where at least
- * as much stays free as it may take. */
+/* The search needs memory more than speed, so the compiler runs only if twice its memory limit
+ * is free. */
 static bool has_room(const struct build *build) {
   uint64_t limit = budget_limit(build->budget), used = budget_used_all(build->budget);
   return used < limit && limit - used >= 2 * cc_limits_for(build->source.length).memory_bytes;
 }
 
+/* The background thread. */
 static void *improve(void *context) {
   struct build *build = context;
   if (stop(build, build->options.patience))
@@ -178,7 +178,7 @@ static void *improve(void *context) {
   return NULL;
 }
 
-/* Without a thread the search is only slower. */
+/* Failure is not an error: without the thread, the search is only slower. */
 static void start_thread(struct build *build) {
   if (!budget_claim(build->budget, BUDGET_CODE, BUILD_STACK))
     return;

@@ -1,4 +1,4 @@
-/* build.h - one C text, compiled at once and again by a better compiler later. */
+/* build.h - compiles generated code at once with libtcc, and later with the system compiler. */
 #ifndef CAIRN_NATIVE_COMPILE_BUILD_H
 #define CAIRN_NATIVE_COMPILE_BUILD_H
 
@@ -7,18 +7,18 @@
 
 struct build;
 
-/* Compiles `source` as the options say and sets ts->code; under `auto` a thread
- * may set it once more. `backward`: whose functions to go backward are the code's, too; or
- * NULL. Takes over the bytes of the source in every case. NULL with a sentence appended to
- * *why. */
+/* Compiles `source` as the options say and sets ts->code. Under `auto`, a thread may set it
+ * again later. If `backward` is not NULL, its predecessor functions are added to the code.
+ * Always takes ownership of the source's bytes. On failure, returns NULL and appends a sentence
+ * to *why. */
 struct build *build_open(struct ts *, struct text *source, const struct native_options *,
                          const struct ts_code *backward, struct budget *, struct reason *why);
-/* Ends a compilation that is waiting or under way. The code stays as it is. */
+/* Cancels a pending or running background compilation. The current code stays in use. */
 void build_cancel(struct build *);
-/* Ends a compilation that is under way, and unmaps the code. */
+/* Cancels any background compilation, and unmaps the code. */
 void build_close(struct build *);
 
-/* All but the time of emission. */
+/* Fills in all statistics except `emit`. */
 void build_figures(const struct build *, struct native_figures *);
 
 #endif

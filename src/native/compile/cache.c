@@ -1,15 +1,14 @@
-/* cache.c - results of the system compiler, kept from run to run.
+/* cache.c - keeps the output of the system compiler from run to run.
  *
- * What is loaded from here runs inside this process, so: the folder and each
- * file must belong to the effective user and be writable by nobody else; links
- * are not followed; and a file ends with a trailer that holds its key, its size
- * and the hash of its content, so that a torn or foreign file is never taken.
- * Files are opened first and judged by their descriptor; the caller gets the
- * bytes that were judged, never a name.
+ * Cached code runs inside this process, so it is checked. The directory and each file must
+ * belong to the effective user and be writable by no other user. Symbolic links are not
+ * followed. Each file ends with a trailer that holds its key, its size and the hash of its
+ * content, so a torn or foreign file is never accepted. Files are opened first and checked
+ * through their descriptor, and the caller gets the checked bytes, never a file name.
  *
- * A file is written under a temporary name, synced and renamed, so that it
- * appears whole, also when several runs write the same one. The time of a file
- * is set at each use; the oldest go first when the folder grows too large.
+ * A file is written under a temporary name, synced and renamed, so it appears atomically even
+ * if several runs write it at once. Each use updates its modification time, and the oldest
+ * files are removed when the directory grows too large.
  */
 #include "native/compile/cache.h"
 
@@ -68,7 +67,7 @@ static bool only_ours(const struct stat *status) {
   return status->st_uid == geteuid() && (status->st_mode & (S_IWGRP | S_IWOTH)) == 0;
 }
 
-/* The usual folder, its parents made where they are missing. */
+/* Appends the default directory to *path, and creates its parent if that is missing. */
 static bool usual_folder(struct text *path) {
   const char *base = getenv("XDG_CACHE_HOME");
   const char *home = getenv("HOME");
@@ -122,7 +121,7 @@ void cache_close(struct cache *cache) {
 
 /* ---- reading ---- */
 
-/* Cuts the trailer off the bytes from `begin` on, if it fits them. */
+/* Checks the entry that starts at byte `begin`. If it is valid, removes its trailer. */
 static bool verify(struct text *object, size_t begin, struct cache_key key) {
   struct trailer trailer;
   size_t length = object->length - begin;
@@ -142,7 +141,7 @@ static bool verify(struct text *object, size_t begin, struct cache_key key) {
 bool cache_get(struct cache *cache, struct cache_key key, struct text *object) {
   char name[CACHE_NAME];
   name_of(key, name);
-  /* Not blocking: the name may have become a pipe. */
+  /* O_NONBLOCK, because the file may have been replaced by a pipe. */
   int fd = openat(cache->folder, name, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
   if (fd < 0)
     return false;
@@ -169,7 +168,7 @@ static bool write_file(int fd, struct cache_key key, const struct text *object) 
          file_write(fd, &trailer, sizeof trailer) && fsync(fd) == 0;
 }
 
-/* A name that no other run and no other thread of this one uses. */
+/* Creates a file whose name no other run or thread uses. Returns its descriptor, or -1. */
 static int create_temporary(int folder, char name[CACHE_NAME]) {
   struct timespec now;
   clock_gettime(CLOCK_REALTIME, &now);
@@ -183,7 +182,7 @@ static int create_temporary(int folder, char name[CACHE_NAME]) {
   return -1;
 }
 
-struct sweep { /* what one look through the folder found */
+struct sweep { /* result of a directory scan: the total size, and the oldest entry */
   uint64_t bytes;
   struct timespec oldest;
   char name[CACHE_NAME];
@@ -193,7 +192,7 @@ static bool older(const struct timespec *a, const struct timespec *b) {
   return a->tv_sec != b->tv_sec ? a->tv_sec < b->tv_sec : a->tv_nsec < b->tv_nsec;
 }
 
-/* Whether it is one of our files: hexadecimal digits and the ending. */
+/* True for the name of a cache entry: 32 hexadecimal digits and the suffix. */
 static bool is_entry(const char *name) {
   return strspn(name, "0123456789abcdef") == 32 && strcmp(name + 32, CACHE_SUFFIX) == 0;
 }
@@ -231,7 +230,7 @@ static bool look_through(const struct cache *cache, struct sweep *sweep) {
   return true;
 }
 
-/* One look per file removed: it is one file at a time that is too many. */
+/* Scans once per removed file, since the cache grows by only one file at a time. */
 static void remove_oldest(const struct cache *cache, uint64_t most) {
   struct sweep sweep;
   while (look_through(cache, &sweep) && sweep.bytes > most && sweep.name[0] != '\0')

@@ -1,16 +1,15 @@
-/* cc.c - the system's compiler: finding it, and having it compile a text.
+/* cc.c - finds and runs the system compiler.
  *
- * The compiler is a guest: lowest priority, bounded in time, memory and file
- * size, its memory claimed from the budget for as long as it runs, and all its
- * files in one private folder that goes away with it. Errors are not expected
- * (the same text has passed libtcc), so only the first line of what it says is
- * kept for the message.
+ * The compiler runs at the lowest priority, with limits on time, memory and file size. Its
+ * memory is claimed from the budget while it runs, and its files are in a private directory
+ * that is removed afterwards. Errors are not expected in generated code, which libtcc accepts,
+ * so only one line of the compiler's output is kept for the message.
  *
- * -O2 gains 4 to 8 % of the search (pftp, peterson.4, szymanski.4, firewire_link.7,
- * least of five runs), and takes nearly twice the time and memory of -O1 on the big
- * switches of generated code; so long texts get -O1. No strict aliasing: generated code sees a
- * row both as slots and as words. No standard library, but for texts of users: the few
- * functions used come from the program that loads the result.
+ * Compared with -O1, -O2 speeds up the search by 4 to 8 % (pftp, peterson.4, szymanski.4,
+ * firewire_link.7; best of five runs), but takes nearly twice the time and memory on the large
+ * switches of generated code. Long texts therefore get -O1. Strict aliasing is off because
+ * generated code accesses a row both as slots and as words. Only user code is linked with the
+ * standard library; generated code gets its few functions from the program that loads it.
  */
 #include "native/compile/cc.h"
 
@@ -30,8 +29,8 @@
 #define CC_PATH         4096
 #define CC_OBJECT_BYTES ((size_t)256 << 20)
 #define CC_DISK_BYTES   ((size_t)256 << 10)
-/* Address space that compilers map without touching much of it: their own code and
- * libraries. clang needs 200 MiB of it for an empty text, gcc 50. */
+/* Address space for the compiler's own code and libraries, most of which it never touches. For
+ * an empty text, clang needs 200 MiB and gcc 50 MiB. */
 #define CC_IMAGE_BYTES  ((uint64_t)192 << 20)
 
 static const char *const cc_flags[] = {
@@ -44,14 +43,14 @@ struct cc {
   struct budget *budget;
   struct text identity;
   char *word[CC_MAX_WORDS];    /* wrappers, the compiler, then the user's options */
-  uint32_t n_words, n_command; /* all words; those up to the compiler's name */
-  char words[4096];            /* what `word` points into, but for the path */
+  uint32_t n_words, n_command; /* all words; the words up to and including the compiler */
+  char words[4096];            /* storage for word[1] onwards; word[0] is `path` */
   char path[CC_PATH];
 };
 
-/* Measured on generated code: gcc -O1 takes 3 us and 200 bytes of memory per byte
- * of text, clang somewhat more, both 30 to 60 MB to begin with. The limits leave
- * room for slow machines and other compilers. */
+/* Measured on generated code: gcc -O1 takes 3 us and 200 bytes of memory per byte of text, and
+ * clang somewhat more. Both start at 30 to 60 MB. The limits leave a margin for slow machines
+ * and other compilers. */
 struct cc_limits cc_limits_for(size_t text_bytes) {
   uint64_t kilobytes = text_bytes / 1024 + 1;
   uint64_t cpu = 30 + kilobytes / 16;
@@ -198,7 +197,8 @@ static bool starts_with(const char *text, const char *prefix) {
   return strncmp(text, prefix, strlen(prefix)) == 0;
 }
 
-/* The user's environment, but temporary files in our folder and plain messages. */
+/* Builds the file names, the command line and the environment. The latter is the user's, except
+ * that temporary files go to our directory and messages are not localised. */
 static void prepare(struct cc_job *job, const char *folder, const struct unit *unit) {
   job->folder = folder;
   snprintf(job->source, sizeof job->source, "%s/model.c", folder);
@@ -213,13 +213,13 @@ static void prepare(struct cc_job *job, const char *folder, const struct unit *u
   job->argument[n++] = strlen(unit->text) <= CC_SHORT_TEXT ? "-O2" : "-O1";
   if (!unit->is_users)
     job->argument[n++] = "-nostdlib";
-  else /* a variable named as a function of the library is the user's */
+  else /* a user's variable takes precedence over a library function of the same name */
     job->argument[n++] = "-Wl,-Bsymbolic";
   for (uint32_t i = 0; i < 2 && unit->folder[i] != NULL; i++) {
     job->argument[n++] = "-I";
     job->argument[n++] = unit->folder[i];
   }
-  /* The user's options come later, and so have the last word. */
+  /* The user's options come later, so they override ours. */
   for (uint32_t i = job->cc->n_command; i < job->cc->n_words; i++)
     job->argument[n++] = job->cc->word[i];
   job->argument[n++] = "-o";
@@ -257,8 +257,8 @@ static bool read_object(const struct cc_job *job, struct text *object) {
   return done;
 }
 
-/* The first line that the compiler printed, of a user's text the first one that is an error;
- * with odd bytes blotted out. */
+/* Appends the first line of the compiler's output to *why, or for user code the first line with
+ * an error. Control characters become '?'. */
 static void quote_messages(int fd, bool is_users, struct text *why) {
   char printed[2000], *line = printed;
   ssize_t got = pread(fd, printed, sizeof printed - 1, 0);
@@ -305,8 +305,8 @@ static bool run(const struct cc_job *job, bool is_users, struct reason *why) {
   return result == RUN_DONE;
 }
 
-/* A compiler that runs out of disk only fails; so there must be room beforehand.
- * Measured: gcc's files take four times the text. */
+/* A compiler that runs out of disk space just fails, so this is checked beforehand. gcc's files
+ * were measured at four times the size of the text. */
 static bool has_disk(const char *folder, size_t text_bytes) {
   struct statvfs disk;
   if (statvfs(folder, &disk) != 0)

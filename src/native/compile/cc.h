@@ -1,4 +1,4 @@
-/* cc.h - the system's compiler: finding it, and having it compile a text. */
+/* cc.h - finds and runs the system compiler. */
 #ifndef CAIRN_NATIVE_COMPILE_CC_H
 #define CAIRN_NATIVE_COMPILE_CC_H
 
@@ -14,24 +14,24 @@ struct cc_limits {
   uint64_t memory_bytes;
 };
 
-/* What a text of this length is allowed to take. */
+/* The resource limits for compiling a text of this length. */
 struct cc_limits cc_limits_for(size_t text_bytes);
 
 struct cc; /* a compiler that was found */
 
-/* From $CC (wrappers, the compiler and its options, parted by spaces) or `cc` on the PATH.
- * NULL with a sentence appended to *why if there is none. */
+/* Finds the compiler in $CC (wrappers, the compiler and its options, separated by spaces), or
+ * else `cc` on the PATH. If there is none, returns NULL and appends a sentence to *why. */
 struct cc *cc_find(struct budget *, struct reason *why);
 void cc_close(struct cc *);
 
-/* What identifies its results besides the text: path, size and time of the
- * compiler, its options, the kind of machine. */
+/* Everything besides the source that determines the output: the compiler's path, size and
+ * modification time, its options, and the machine type. */
 const struct text *cc_identity(const struct cc *);
 
-/* Compiles a text to a shared object, whose bytes are appended to *object. The
- * memory allowed is claimed from the budget meanwhile. stop(context, wait) waits
- * up to `wait` seconds and says whether to give up. False with a sentence
- * appended to *why. Nothing is left over in any case. */
+/* Compiles a unit to a shared object, whose bytes are appended to *object. The compiler's
+ * memory limit is claimed from the budget while it runs. stop(context, wait) must wait up to
+ * `wait` seconds and return true to give up. On failure, returns false and appends a sentence
+ * to *why. No file or process is ever left behind. */
 bool cc_compile(const struct cc *, const struct unit *, const struct cc_limits *,
                 bool (*stop)(void *context, double wait), void *context, struct text *object,
                 struct reason *why);

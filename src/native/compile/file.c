@@ -1,8 +1,7 @@
-/* file.c - whole files in and out, with a full disk as an ordinary answer.
+/* file.c - reads and writes whole files, and treats a full disk as an ordinary failure.
  *
- * A process whose file sizes are limited gets a signal that would end it when a
- * write passes the limit. The signal goes to the thread that writes, so that
- * thread holds it back and takes it off the list afterwards.
+ * A write beyond the file size limit raises SIGXFSZ, which would end the process. The signal
+ * goes to the writing thread, so that thread blocks it and discards it afterwards.
  */
 #include "native/compile/file.h"
 

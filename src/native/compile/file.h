@@ -1,4 +1,4 @@
-/* file.h - whole files in and out, with a full disk as an ordinary answer. */
+/* file.h - reads and writes whole files, and treats a full disk as an ordinary failure. */
 #ifndef CAIRN_NATIVE_COMPILE_FILE_H
 #define CAIRN_NATIVE_COMPILE_FILE_H
 
@@ -8,15 +8,15 @@
  * sizes is reached (no signal is raised then), or anything else goes wrong. */
 bool file_write(int fd, const void *bytes, size_t n);
 
-/* Appends at most `most` bytes of the file to the text. False if it cannot be
- * read, is longer, or memory runs out. */
+/* Appends the file to the text. False if it cannot be read, is longer than `max_bytes`, or
+ * memory runs out. */
 bool file_read(int fd, size_t most, struct text *out);
 
-/* Makes a private folder for short-lived files under $TMPDIR or /tmp; its path
- * is appended to *path. False, with the text unchanged, if there is none to be had. */
+/* Creates a private temporary directory under $TMPDIR or /tmp, and appends its path to *path.
+ * False if that fails. */
 bool file_make_folder(struct text *path);
 
-/* Removes such a folder with everything in it; no link is followed. */
+/* Removes such a directory and its contents, without following symbolic links. */
 void file_remove_folder(const char *path);
 
 #endif

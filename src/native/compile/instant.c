@@ -1,13 +1,11 @@
-/* instant.c - C text to machine code in memory, with libtcc.
+/* instant.c - compiles C to machine code in memory with libtcc.
  *
- * For our own texts no standard library and no include files are used, so that nothing but
- * the program itself has to be on the machine; and whatever the compiler has to say about
- * them, warnings included, is an internal error.
+ * Generated code uses no standard library and no headers, so only Cairn itself has to be
+ * installed. Any diagnostic about generated code, even a warning, is an internal error.
  *
- * The code is put into memory of the budget and, but for users' texts, sealed against writing
- * once it is relocated: a compiled model keeps no state, and this holds it to that.
- * libtcc ends the process when the kernel refuses to make memory executable, so
- * the kernel is asked before, on a page of our own.
+ * The code is placed in memory from the budget. Generated code is write-protected after
+ * relocation, which enforces that a compiled model keeps no state. libtcc ends the process if
+ * the kernel refuses to make memory executable, so that is tested first on a scratch page.
  */
 #include "native/compile/instant.h"
 
@@ -21,15 +19,15 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-/* libtcc compiles through variables of its own. */
+/* libtcc keeps its state in global variables. */
 static pthread_mutex_t instant_mutex = PTHREAD_MUTEX_INITIALIZER;
 
-/* What libtcc takes while it compiles: measured, half a MiB and four bytes per
- * byte of text. */
+/* The memory that libtcc needs while compiling. The measured use is half a MiB, plus four bytes
+ * per byte of text. */
 #define INSTANT_BASE_BYTES  ((size_t)512 << 10)
 #define INSTANT_TEXT_FACTOR 6
 
-/* Generated texts from this length on take long enough to be worth a thread (apart.h). */
+/* Longer generated texts are compiled in a thread that can be abandoned (apart.h). */
 #define INSTANT_LONG_TEXT ((size_t)4 << 20)
 
 /* The generated code is known to be free of warnings only under libtcc 0.9.27. A warning that a
@@ -45,7 +43,7 @@ struct job {
   struct unit unit;
   TCCState *tcc;
   bool is_compiled;
-  char said[2000]; /* by the compiler */
+  char said[2000]; /* the compiler's diagnostics */
   struct budget *budget;
   struct instant_code *out;
   struct reason *why;
@@ -53,7 +51,8 @@ struct job {
   char text[]; /* a copy, if the job may outlive the caller */
 };
 
-/* Of a user's text the first error is said, and warnings are not. */
+/* Collects diagnostics. For user code, only the first error is kept and warnings are
+ * ignored. */
 static void note_message(void *context, const char *message) {
   struct job *job = context;
   const size_t n = strlen(job->said);
@@ -64,7 +63,7 @@ static void note_message(void *context, const char *message) {
     snprintf(job->said, sizeof job->said, "%.300s", message);
 }
 
-/* libtcc wants its regions writable and executable at once. */
+/* libtcc needs memory that is both writable and executable. */
 static bool executable_memory_allowed(void) {
   size_t page = (size_t)sysconf(_SC_PAGESIZE);
   void *at = mmap(NULL, page, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
@@ -75,8 +74,8 @@ static bool executable_memory_allowed(void) {
   return allowed;
 }
 
-/* Where address space is limited, libtcc only says that it failed, as for an error in
- * the text. It maps more than it touches, up to one and a half times as much. */
+/* Tests whether this much memory can be mapped, because libtcc reports a lack of address space
+ * like an error in the text. It maps up to one and a half times as much as it touches. */
 static bool can_have(size_t bytes) {
   void *at = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
   return at != MAP_FAILED && munmap(at, bytes) == 0;
@@ -101,7 +100,7 @@ static bool compile(TCCState *tcc, struct job *job) {
 }
 
 #ifdef TCC_RELOCATE_AUTO
-/* Copies the code to its final place and seals it. */
+/* Relocates the code into memory from the budget, and write-protects generated code. */
 static bool place(TCCState *tcc, const struct unit *unit, struct budget *budget,
                   struct instant_code *out, struct reason *why) {
   int bytes = tcc_relocate(tcc, NULL);
@@ -118,8 +117,8 @@ static bool place(TCCState *tcc, const struct unit *unit, struct budget *budget,
   return unit->is_users || mprotect(out->memory, out->bytes, PROT_READ | PROT_EXEC) == 0;
 }
 #else
-/* From version 0.9.28 on, libtcc places the code itself, and it lives as long as the state.
- * The variables lie between our first one and the linker's symbol _end. */
+/* From version 0.9.28 on, libtcc allocates the code itself, and it lives as long as the state.
+ * The variables lie between cairn_first_variable and the linker's symbol _end. */
 static bool place(TCCState *tcc, const struct unit *unit, struct budget *budget,
                   struct instant_code *out, struct reason *why) {
   const size_t claimed = 2 * strlen(unit->text);
@@ -138,6 +137,7 @@ static bool place(TCCState *tcc, const struct unit *unit, struct budget *budget,
 }
 #endif
 
+/* Locks the mutex; end_job() unlocks it. */
 static void compile_job(void *context) {
   struct job *job = context;
   pthread_mutex_lock(&instant_mutex);
@@ -243,7 +243,7 @@ void instant_free(struct instant_code *code, struct budget *budget) {
     pthread_mutex_unlock(&instant_mutex);
     budget_return(budget, BUDGET_CODE, code->claimed);
   } else if (code->memory != NULL) {
-    /* The region goes back as it came. */
+    /* Restore the protection that the region had when it was mapped. */
     mprotect(code->memory, code->bytes, PROT_READ | PROT_WRITE);
     budget_unmap(budget, BUDGET_CODE, code->memory, code->bytes);
   }

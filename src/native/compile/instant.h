@@ -1,4 +1,4 @@
-/* instant.h - C text to machine code in memory, within milliseconds. */
+/* instant.h - compiles C to machine code in memory with libtcc, within milliseconds. */
 #ifndef CAIRN_NATIVE_COMPILE_INSTANT_H
 #define CAIRN_NATIVE_COMPILE_INSTANT_H
 
@@ -10,17 +10,17 @@
 #include <stddef.h>
 
 struct instant_code {
-  void *memory; /* read and execute only, but for texts of users */
+  void *memory; /* not writable, except for user code */
   size_t bytes;
-  const void *symbol; /* of the unit */
-  /* Where libtcc owns the code: its state, and the bytes counted for it. `memory` is then only
-   * the variables. Else NULL. */
+  const void *symbol; /* address of the unit's exported structure */
+  /* If libtcc owns the code: its state, and the bytes claimed from the budget for it. `memory`
+   * then covers only the variables. Otherwise `state` is NULL. */
   void *state;
   size_t claimed;
 };
 
-/* Compiles a text. False with a sentence appended to *why; a warning of the compiler is a
- * failure, but in texts of users. */
+/* Compiles a unit. On failure, returns false and appends a sentence to *why. A warning counts
+ * as a failure, except in user code. */
 bool instant_build(const struct unit *, struct budget *, struct instant_code *,
                    struct reason *why);
 void instant_free(struct instant_code *, struct budget *);

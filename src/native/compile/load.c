@@ -1,13 +1,12 @@
-/* load.c - bytes of a shared object to running code, without a file to trust.
+/* load.c - loads a shared object from bytes in memory.
  *
- * What was checked and what is loaded must be the same bytes. A file on disk may
- * change between the two; a copy in anonymous memory, sealed before it is loaded,
- * cannot. It is loaded by its name under /proc/self/fd. The loader takes two
- * objects of one name for the same, so the descriptor, and with it the name,
- * stays taken for as long as the code is loaded.
+ * The bytes that are loaded must be those that were checked. A file on disk could change in
+ * between, but a sealed anonymous file cannot. It is loaded by its name under /proc/self/fd.
+ * The dynamic loader treats two objects with the same name as one, so the descriptor stays open
+ * while the code is loaded, which keeps the name unique.
  *
- * Where anonymous files may not be executed, a file in a private folder is
- * loaded and removed at once.
+ * If anonymous files may not be executed, a file in a private directory is loaded instead and
+ * removed at once.
  */
 #include "native/compile/load.h"
 
@@ -59,7 +58,7 @@ static void *open_private(const struct text *object) {
 
 bool load_object(const struct text *object, const struct unit *unit, struct budget *budget,
                  struct load_code *out, struct reason *why) {
-  /* The file in memory, and what the loader copies of it. */
+  /* Budget for the anonymous file and for the loader's copy of it. */
   *out = (struct load_code){.fd = -1, .bytes = 2 * object->length};
   if (!budget_claim(budget, BUDGET_CODE, out->bytes)) {
     out->bytes = 0;

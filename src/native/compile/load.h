@@ -1,4 +1,4 @@
-/* load.h - bytes of a shared object to running code, without a file to trust. */
+/* load.h - loads a shared object from bytes in memory. */
 #ifndef CAIRN_NATIVE_COMPILE_LOAD_H
 #define CAIRN_NATIVE_COMPILE_LOAD_H
 
@@ -11,13 +11,14 @@ struct load_code {
   void *handle;
   int fd; /* kept open while loaded, see load.c */
   size_t bytes;
-  const void *symbol; /* of the unit */
+  const void *symbol; /* address of the unit's exported structure */
 };
 
 /* Nothing is loaded. */
 #define LOAD_NONE ((struct load_code){.fd = -1})
 
-/* Of the unit the symbol and its version count. False with a sentence appended to *why. */
+/* Loads the object, looks up the unit's symbol and checks its version. On failure, returns
+ * false and appends a sentence to *why. */
 bool load_object(const struct text *object, const struct unit *, struct budget *,
                  struct load_code *, struct reason *why);
 void load_free(struct load_code *, struct budget *);

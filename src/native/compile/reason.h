@@ -1,8 +1,7 @@
-/* reason.h - why something of this folder did not work, and whose matter that is.
+/* reason.h - why a compilation failed, and whether the cause was a limit.
  *
- * A limit (memory, disk, time, a request to stop) leaves the question open, and
- * another run may answer it; all else is a mistake of the model, of the machine or
- * of this program.
+ * A limit (memory, disk, time or a request to stop) is inconclusive, and another run may
+ * succeed. Any other failure is an error in the model, the installation or Cairn.
  */
 #ifndef CAIRN_NATIVE_COMPILE_REASON_H
 #define CAIRN_NATIVE_COMPILE_REASON_H
@@ -11,7 +10,7 @@
 
 struct reason {
   struct text text;
-  bool is_limit; /* some part of it was a limit */
+  bool is_limit; /* at least one of the causes was a limit */
 };
 
 static inline void reason_init(struct reason *reason, struct budget *budget) {

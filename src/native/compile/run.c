@@ -1,10 +1,9 @@
-/* run.c - another program, started without a shell, bounded and killable.
+/* run.c - runs another program without a shell, with resource limits and cancellation.
  *
- * The child is made by vfork(): the search may hold most of the machine's memory
- * by then, and copying its page tables would stop it for long, or fail. Between
- * vfork() and exec only system calls are made. Everything the program starts is
- * in its process group, which is killed as a whole before its leader is reaped,
- * so that the group's number cannot belong to anybody else yet.
+ * The child is created by vfork(). The search may hold most of the machine's memory by then,
+ * and copying its page tables would stall it for long, or fail. Only system calls are made
+ * between vfork() and exec. Everything that the program starts is in its process group. The
+ * group is killed before its leader is reaped, so its ID cannot have been reused yet.
  */
 #include "native/compile/run.h"
 
@@ -18,7 +17,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#define RUN_SLICE 0.01 /* seconds between two looks at the child */
+#define RUN_SLICE 0.01 /* seconds between two polls of the child */
 
 #ifdef __GLIBC__
 #define RUN_RESOURCE __rlimit_resource_t
@@ -38,7 +37,7 @@ static void limit(RUN_RESOURCE what, uint64_t value) {
   setrlimit(what, &now);
 }
 
-/* Runs in the child, on the parent's memory. */
+/* Runs in the child, which shares the parent's memory. Does not return. */
 static void become(const struct run_order *order, int nothing) {
   setpgid(0, 0);
   prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -56,7 +55,7 @@ static void become(const struct run_order *order, int nothing) {
   _exit(127);
 }
 
-/* Signals are held back, so that no handler of ours runs in the child. */
+/* Signals are blocked meanwhile, so that none of our handlers runs in the child. */
 static pid_t start(const struct run_order *order) {
   int nothing = open("/dev/null", O_RDONLY | O_CLOEXEC);
   if (nothing < 0)
@@ -64,8 +63,8 @@ static pid_t start(const struct run_order *order) {
   sigset_t all, before;
   sigfillset(&all);
   pthread_sigmask(SIG_SETMASK, &all, &before);
-  /* The checker asks for posix_spawn(), which knows neither limits nor priorities;
-   * what follows in the child is bounded system calls. */
+  /* The linter suggests posix_spawn(), but that cannot set limits or priorities. The child
+   * makes only a bounded number of system calls. */
   pid_t child = vfork(); // NOLINT(clang-analyzer-security.insecureAPI.vfork)
   if (child == 0)
     become(order, nothing); // NOLINT(clang-analyzer-unix.Vfork)
@@ -80,7 +79,7 @@ static enum run_result wait_for(const struct run_order *order, pid_t child) {
     siginfo_t info = {0};
     int got = waitid(P_PID, (id_t)child, &info, WEXITED | WNOHANG | WNOWAIT);
     if (got < 0 && errno != EINTR)
-      return RUN_DONE; /* the process ignores its children: the output shows */
+      return RUN_DONE; /* SIGCHLD is ignored, so there is no status: the output decides */
     if (got == 0 && info.si_pid == child)
       return info.si_code == CLD_EXITED && info.si_status == 0 ? RUN_DONE : RUN_FAILED;
     if (clock_now() >= end)

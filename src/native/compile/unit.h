@@ -1,4 +1,4 @@
-/* unit.h - a C text to be compiled, and where it is from. */
+/* unit.h - a translation unit to be compiled, and its origin. */
 #ifndef CAIRN_NATIVE_COMPILE_UNIT_H
 #define CAIRN_NATIVE_COMPILE_UNIT_H
 
@@ -7,20 +7,20 @@
 
 #define UNIT_MOST_ARGUMENTS 256u
 
-/* What both compilers make of it exports one structure, whose first word is a version. */
+/* The compiled unit exports one structure, whose first word is a version. */
 struct unit {
   const char *text;
-  const char *symbol; /* of the structure */
-  uint32_t abi;       /* its version, */
-  uint32_t oldest;    /* or one from this on; 0: no other */
-  uint32_t flags;     /* bits of that word that are no part of the version */
-  /* Whether a user wrote it: then it has the headers and the library of the system, may write
-   * to variables of its own, and what the compiler says is for the user. Ours needs nothing,
-   * keeps no state, and an error in it is one of this program. */
+  const char *symbol; /* name of the structure */
+  uint32_t abi;       /* the current version */
+  uint32_t oldest;    /* the oldest version that is accepted; 0: only `abi` */
+  uint32_t flags;     /* bits of the first word that are not part of the version */
+  /* User code gets the system's headers and C library, may have writable variables, and its
+   * diagnostics are shown to the user. Generated code needs no library and keeps no state, and
+   * an error in it is an internal error. */
   bool is_users;
-  const char *folder[2];       /* a user's: where to look for headers; NULL: no more */
-  const char *const *argument; /* a user's: more for the system's compiler, such as libraries */
-  uint32_t n_arguments;        /* at most UNIT_MOST_ARGUMENTS */
+  const char *folder[2];       /* user code: include directories, up to the first NULL */
+  const char *const *argument; /* user code: more arguments for cc, such as libraries */
+  uint32_t n_arguments;        /* at most UNIT_MAX_ARGUMENTS */
 };
 
 static inline bool unit_fits(const struct unit *unit, const void *symbol) {

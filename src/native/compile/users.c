@@ -1,8 +1,8 @@
-/* users.c - a user's C text as running code.
+/* users.c - compiles and loads C code that a user wrote.
  *
- * Compiled once, by the system's compiler where there is one: a user's text may have variables
- * of its own, so that it cannot be exchanged for a better compilation while a search runs, as
- * is done with ours. It takes a tenth of a second.
+ * User code may have variables of its own, so unlike generated code it cannot be replaced by a
+ * better compilation during a search. It is therefore compiled only once, by the system
+ * compiler if there is one. This takes a tenth of a second.
  */
 #include "native/compile/users.h"
 
@@ -63,7 +63,7 @@ static void call_libtcc(void *context) {
   b->done = instant_build(b->unit, b->budget, &b->code->tcc, b->why);
 }
 
-/* Some texts that are no C end libtcc by a signal (a structure that is compared). */
+/* The call is guarded because some invalid C, such as comparing structures, crashes libtcc. */
 static bool by_libtcc(struct users_code *code, const struct unit *unit, struct budget *budget,
                       struct reason *why) {
   struct by_libtcc b = {code, unit, budget, why, false};
@@ -110,9 +110,10 @@ const void *users_symbol(const struct users_code *code) {
   return code->cc.symbol != NULL ? code->cc.symbol : code->tcc.symbol;
 }
 
-/* ---- mistakes ---- */
+/* ---- error messages ---- */
 
-/* The number that ends before *at, with what parts it from the rest; 0: there is none. */
+/* Reads the number before *at, skipping colons and spaces, and moves *at to its start. Returns
+ * 0 if there is none. */
 static uint32_t number_before(const char *text, const char **at) {
   const char *c = *at;
   while (c > text && (c[-1] == ':' || c[-1] == ' '))
@@ -124,7 +125,7 @@ static uint32_t number_before(const char *text, const char **at) {
   return c == end ? 0 : (uint32_t)strtoul(c, NULL, 10);
 }
 
-/* A machine without the headers of the C library has no <stdio.h> either. */
+/* A message about <stdio.h> means that the headers of the C library are not installed. */
 const char *users_sentence(struct arena *arena, const struct reason *why, uint32_t *line) {
   const char *text = why->text.at != NULL ? why->text.at : "the memory budget is exhausted";
   const char *error = strstr(text, "error: ");
@@ -138,7 +139,7 @@ const char *users_sentence(struct arena *arena, const struct reason *why, uint32
                         text);
   if (error == NULL)
     return arena_text(arena, text, strlen(text));
-  /* "NAME:LINE:COLUMN: error: …", of libtcc without the column. */
+  /* The format is "NAME:LINE:COLUMN: error: …". libtcc omits the column. */
   const char *at = error;
   const uint32_t last = number_before(text, &at), first = number_before(text, &at);
   *line = first > 0 ? first : last;

@@ -1,4 +1,4 @@
-/* users.h - a user's C text as running code. */
+/* users.h - compiles and loads C code that a user wrote. */
 #ifndef CAIRN_NATIVE_COMPILE_USERS_H
 #define CAIRN_NATIVE_COMPILE_USERS_H
 
@@ -11,21 +11,21 @@ struct users_code {
   struct load_code cc;
 };
 
-/* What stands before every such text (users.inc). */
+/* The text that precedes all user code (users.inc). */
 extern const char users_prologue[];
 
-/* Compiles a text of users, which is done once. `auto`: by cc, and by libtcc where there is
- * none. False with a sentence appended to *why. */
+/* Compiles user code, once and for all. NATIVE_AUTO uses the system compiler if there is one,
+ * and otherwise libtcc. On failure, returns false and appends a sentence to *why. */
 bool users_build(struct users_code *, const struct unit *, enum native_compiler,
                  struct budget *, struct reason *why);
 void users_free(struct users_code *, struct budget *);
 const void *users_symbol(const struct users_code *);
 
-/* That sentence for the user, in the arena; of a mistake in the text the compiler's words for
- * it, with the number of its line in *line, else 0. */
+/* Turns the reason for a failure into a message for the user, in the arena. For a compile
+ * error, this is the compiler's message and *line is its line number. Otherwise *line is 0. */
 const char *users_sentence(struct arena *, const struct reason *, uint32_t *line);
 
-/* The directive that what follows is line `line` of the file. */
+/* Prints a #line directive. */
 void users_put_line(struct text *, const char *path, uint32_t line);
 
 #endif

@@ -1,16 +1,16 @@
-/* users.inc - what stands before a user's C text.
+/* users.inc - the text that precedes all user code.
  *
- * What the text prints goes to standard error, and to exit is to abort, which is an error of the
- * model. Its memory has an edge that is looked at when it is given back, and a mark that says
- * whether it was already: the C library would notice some of that, too, but while it holds a
- * lock that is then never released.
+ * Output goes to standard error, and exit() becomes abort(), which is a model error. Each heap
+ * block has a red zone that free() checks, and a mark that detects a double free. The C library
+ * would detect some of these errors too, but it aborts while holding a lock that is then never
+ * released.
  */
 #include <malloc.h>
 #include <stdio.h>
 #include <stdlib.h>
 
-/* Before the memory: room for what the library writes into free memory, then the mark. A compiler
- * leaves out what is written just before it is given back, unless it may not know who reads it. */
+/* The header of a block. It starts with space for what the C library writes into free memory.
+ * The mark is volatile because a compiler may otherwise drop a store just before free(). */
 struct cairn_block {
   void *of_library[4];
   size_t size;
@@ -18,7 +18,7 @@ struct cairn_block {
 };
 #define CAIRN_IN_USE 0xA5C3F10E96B27D48ull
 #define CAIRN_GIVEN_BACK 0x5E8D27A1C40B93F6ull
-#define CAIRN_EDGE 16 /* bytes */
+#define CAIRN_EDGE 16 /* bytes of the red zone */
 
 /* For embedded C, whose memory is restored before each search. Blocks allocated during
  * initialisation are listed and never released, so they keep their addresses. Later ones are
@@ -59,7 +59,7 @@ static void *cairn_malloc(size_t size) {
   return block + 1;
 }
 
-/* NULL: a function of the library has made it. */
+/* Checks a block and returns its header, or NULL if a library function allocated it. */
 static struct cairn_block *cairn_block(void *memory) {
   struct cairn_block *block = (struct cairn_block *)memory - 1;
   if (block->mark == CAIRN_GIVEN_BACK)
