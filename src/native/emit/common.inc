@@ -1,4 +1,4 @@
-#ifndef __TINYC__ /* what the model's author wrote is not to be criticised here */
+#ifndef __TINYC__ /* no warnings about the model's own expressions */
 #pragma GCC diagnostic ignored "-Wtautological-compare"
 #pragma GCC diagnostic ignored "-Wbool-operation"
 #pragma GCC diagnostic ignored "-Woverflow"
@@ -24,9 +24,9 @@ void *memset(void *, int, __SIZE_TYPE__);
 #define ROW(n)     (run->rows + (n) * run->stride)
 #define NOINLINE   __attribute__((noinline))
 
-/* tcc calls memcpy as a function; a few words are faster by hand (COPY_WORDS). gcc makes one
- * string instruction of a long copy of known length, which takes three times as long as moves
- * do at 350 bytes. */
+/* tcc does not inline memcpy(), so a few words are faster to copy by assignments (COPY_WORDS).
+ * gcc turns a long copy of known length into one string instruction, which at 350 bytes takes
+ * three times as long as plain moves. */
 #ifdef __TINYC__
 #ifdef COPY_WORDS
 #define COPY(to, from) COPY_WORDS((uint64_t *)(to), (const uint64_t *)(from))
@@ -47,13 +47,14 @@ static NOINLINE void copy_row(uint8_t *to, const uint8_t *from) {
 #endif
 //@ BEFORE
 
-#ifndef __TINYC__ /* that part of an action is never undone shows only once it is printed */
+#ifndef __TINYC__ /* some code for predecessors turns out to be unused after it is printed */
 #pragma GCC diagnostic ignored "-Wunused-function"
 #pragma GCC diagnostic ignored "-Wunused-variable"
 #pragma GCC diagnostic ignored "-Wunused-but-set-variable"
 #endif
 
-/* How many bits a set of up to six has, and any set; tcc has no instruction for it. */
+/* Population counts: a table for sets of up to six bits, and a function for any set. tcc has no
+ * builtin for this. */
 static const uint8_t count_few[] =
     "\0\1\1\2\1\2\2\3\1\2\2\3\2\3\3\4\1\2\2\3\2\3\3\4\2\3\3\4\3\4\4\5"
     "\1\2\2\3\2\3\3\4\2\3\3\4\3\4\4\5\2\3\3\4\3\4\4\5\3\4\4\5\4\5\5\6";
@@ -66,7 +67,7 @@ static uint32_t count(uint64_t set) {
 }
 //@ DIVIDE
 
-/* Only the smallest number divided by -1 differs from C, where it traps. */
+/* Differs from C only for INT32_MIN / -1, which wraps instead of trapping. */
 static int32_t divide(int32_t a, int32_t b) {
   return b == -1 ? (int32_t)(0u - (uint32_t)a) : a / b;
 }

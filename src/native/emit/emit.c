@@ -1,11 +1,10 @@
-/* emit.c - one C text per model.
+/* emit.c - assembles the C text of a model.
  *
- * The order of the text: the door's abi.h, the helpers that the model needs, the
- * offsets by name, constant tables, one function per process, the functions of
- * the door, and the one exported constant. Straight-line code with everything
- * folded in, that a bare compiler takes: no headers, no builtins, and no warning
- * from tcc or gcc -Wall. Functions come first into a text of their own, because
- * only then is known which helpers and tables they use.
+ * The text consists of ts/abi.h, the run-time helpers that the model needs, named offsets,
+ * constant tables, one function per process, the functions of struct ts_code, and the exported
+ * constant `cairn_code`. It is straight-line code with all constants folded in. It uses no
+ * headers and no builtins, and raises no warning in tcc or gcc -Wall. The functions are printed
+ * first, into a separate text, because they determine which helpers and tables are needed.
  */
 #include "native/emit/emit.h"
 
@@ -15,7 +14,7 @@
 
 #include <stdio.h>
 
-#define COPY_WORDS 16 /* longer rows are copied by memcpy under tcc too */
+#define COPY_WORDS 16 /* longer rows are copied with memcpy(), even under tcc */
 
 static void print_copy_words(struct text *out, uint32_t stride) {
   if (stride / 8 > COPY_WORDS)
@@ -82,6 +81,7 @@ static void set_variable(uint8_t *row, const struct ir_variable *v) {
     ts_write(row + v->offset + i * bytes, bytes, (uint32_t)v->initial[i]);
 }
 
+/* For a model without instances, the initial state is computed here and printed as a table. */
 static void emit_initial(struct emit *e) {
   const struct ir_model *m = e->model;
   uint32_t length = e->shape->max_bytes;
@@ -141,7 +141,7 @@ static void emit_violated(struct emit *e) {
   emit_line(e, "}");
 }
 
-/* One that cannot be worked out does not hold. */
+/* Prints holds(), which evaluates one atom. An atom that raises a model error is false. */
 static void emit_atoms(struct emit *e) {
   emit_line(e, "\nstatic int32_t holds(const struct ts *ts, const uint8_t *s, uint32_t length, "
                "uint32_t which,\n                     uint32_t *fault) {");
@@ -182,7 +182,7 @@ static void emit_letter(struct emit *e) {
             "  return found;\n}");
 }
 
-/* Each reads what it has written, and nothing is copied. */
+/* Prints ts_code.change. Changes work in place, so the old state `s` is the row itself. */
 static void emit_change(struct emit *e) {
   emit_line(e, "\nstatic uint32_t change(const struct ts *ts, uint8_t *row, uint32_t length, "
                "uint32_t which) {");
@@ -210,7 +210,7 @@ static void emit_change(struct emit *e) {
   emit_line(e, "}");
 }
 
-/* What cannot be worked out is 0. */
+/* Prints ts_code.measure. A measure that raises a model error is 0. */
 static void emit_measure(struct emit *e) {
   emit_line(e,
             "\nstatic int32_t measure(const struct ts *ts, const uint8_t *s, uint32_t length, "
@@ -241,7 +241,7 @@ static void emit_measure(struct emit *e) {
   emit_line(e, "}");
 }
 
-/* ---- the whole ---- */
+/* ---- the whole text ---- */
 
 static void print_all(struct emit *e, struct text *out) {
   const struct ts_shape *shape = e->shape;
@@ -314,7 +314,7 @@ static void open_lists(struct emit *e) {
   e->written = ARENA_ARRAY(e->arena, e->shape->n_variables, uint32_t);
 }
 
-/* False if memory or time ran out. The caller then still has its texts to free. */
+/* Prints the body. False if memory or time ran out; the caller must still free the texts. */
 static bool emit_guarded(struct emit *e, struct undo *undo) {
   const struct ir_model *m = e->model;
   jmp_buf at, *outer = arena_guard(e->arena, &at);
@@ -355,7 +355,7 @@ bool native_emit(const struct ir_model *m, const struct ir_actions *actions,
   struct text *const own[] = {&e.body, &e.tables, &e.expr, &e.place};
   for (size_t i = 0; i < sizeof own / sizeof *own; i++) {
     text_init(own[i], out->budget, out->purpose);
-    text_add(own[i], "\n", 1); /* so that it has an address */
+    text_add(own[i], "\n", 1); /* allocates the buffer, so that `at` is not NULL */
   }
   e.out = &e.body;
   bool good = emit_guarded(&e, options->undo);

@@ -1,23 +1,20 @@
-/* emit.h - what the files that print generated code share.
+/* emit.h - declarations shared by the files of the C generator.
  *
- * native_emit() prints one C text per model. The files, from the whole to the
- * parts: emit.c (order of the text), sync.c (the common step of a synchronous
- * system), event.c (the events of a process), predecessors.c, solve.c, array_writes.c,
- * inverse.c, pairs.c, slots.c, instances.c, channel_ops.c (what is
- * before a state); for models with instances instances.c (order of their functions),
- * next_state.c (all events of a state), process.c (the steps of a template), step.c and
- * atomic_loops.c (one of them), start.c (how a process is made), frames.c (who lives where),
- * trace.c (the trace of the model); effect.c (effects), channel_ops.c (on channels by number),
- * write.c (moves, assignments, messages), process_expr.c (expressions that only models with
- * instances have), channels.c (channels by number), expr.c (expressions), checks.c
- * (temporaries, checks, cells), tables.c (faults, notes and tables that the code mentions),
- * runtime_text.c (text that is the same in all models), text.c (lines, names). Each uses those
- * after it only; where an expression has a special one inside, it is reached by a pointer.
+ * native_emit() in emit.c prints one C text per model. The work is divided as follows.
+ *   common/    expressions, effects, channels, and the tables that the code refers to
+ *   static/    models with a fixed set of processes (DVE)
+ *   dynamic/   models with instances of process templates (Promela)
+ *   backward/  predecessors
+ *   *.inc      run-time support, which is copied into the text
  *
- * An expression is printed in one pass over two texts: its C text grows in
- * `expr`, and what has to happen before it is evaluated (checks that can fail,
- * and temporaries they need) is printed to `out` as statements. An expression in
- * C has no order of evaluation that a check could rely on; statements have.
+ * An expression is printed in one pass into two texts. Its C text is appended to `expr`, which
+ * serves as a stack. Anything that must happen before it is evaluated, such as checks and their
+ * temporaries, is printed to `out` as statements, because C does not define the order of
+ * evaluation within an expression.
+ *
+ * Generated code calls the old state `s` and the successor `row`. A *frame* is the part of the
+ * state that holds one process, and `at` is the offset of the moving process's frame. A
+ * *handshake* is a rendezvous. A *held* state is an unstored state inside an atomic sequence.
  */
 #ifndef CAIRN_NATIVE_EMIT_EMIT_H
 #define CAIRN_NATIVE_EMIT_EMIT_H
@@ -28,16 +25,17 @@
 
 struct undo;
 
-struct emit_map { /* (pointer, use) -> number */
+struct emit_map { /* hash table: (pointer, use) -> number */
   const void **key;
   uint32_t *number;
   uint8_t *use;
   uint32_t n, capacity;
 };
 
+/* EMIT_CONFLICT serves as a second fault for the same key. */
 enum emit_use { EMIT_FAULT, EMIT_CONFLICT, EMIT_TRUNCATION, EMIT_TABLE };
 
-/* What the printed code uses: parts of the embedded text, and printed helpers. */
+/* The helpers that the printed code uses. Most are named after a section of an .inc file. */
 enum emit_helper {
   EMIT_WANTED = 1,
   EMIT_FAILED = 1 << 1,
@@ -45,38 +43,40 @@ enum emit_helper {
   EMIT_DIVIDE = 1 << 3,
   EMIT_MODULO = 1 << 4,
   EMIT_TELL = 1 << 5,
-  EMIT_BROKE = 1 << 6,       /* assertions */
-  EMIT_RUNS = 1 << 7,        /* sequences of steps that are not stored */
-  EMIT_CYCLES = 1 << 8,      /* d_steps that may run in one */
+  EMIT_BROKE = 1 << 6,       /* faults that have a successor, such as assertions */
+  EMIT_RUNS = 1 << 7,        /* sequences of steps through unstored states */
+  EMIT_CYCLES = 1 << 8,      /* d_steps that may loop */
   EMIT_INNER = 1 << 9,       /* d_steps */
   EMIT_HANDSHAKES = 1 << 10, /* on channels given by number */
-  EMIT_WATCHED = 1 << 11,    /* conditions of a receive may see where the sender is */
+  EMIT_WATCHED = 1 << 11,    /* the conditions of a receive may read the sender's location */
   EMIT_VALUES = 1 << 12,     /* messages in traces */
-  EMIT_PROBES = 1 << 13,     /* whether another process can move */
+  EMIT_PROBES = 1 << 13,     /* tests of whether another process can move */
   EMIT_FIRST = 1 << 14,      /* the first live instance of a template */
-  EMIT_SEATS = 1 << 15,      /* processes are run */
-  EMIT_CHANNELS = 1 << 16,   /* channels whose number is worked out: */
-  EMIT_CHANNEL_AT = 1 << 17, /* where they are, */
-  EMIT_CHANNEL_OF = 1 << 18, /* in which component, */
+  EMIT_SEATS = 1 << 15,      /* `run` statements */
+  EMIT_CHANNELS = 1 << 16,   /* channels whose number is computed at run time */
+  EMIT_CHANNEL_AT = 1 << 17, /* the table of their offsets */
+  EMIT_CHANNEL_OF = 1 << 18, /* the table of their components */
   EMIT_CHANNEL_KIND = 1 << 19,
-  EMIT_PIECES = 1 << 20,         /* C text of the model */
-  EMIT_ZEROES = 1 << 21,         /* senders of handshakes have dead variables */
-  EMIT_BEFORE = 1 << 22,         /* it goes backward */
+  EMIT_PIECES = 1 << 20,         /* embedded C */
+  EMIT_ZEROES = 1 << 21,         /* rendezvous sends reset dead variables */
+  EMIT_BEFORE = 1 << 22,         /* predecessors */
   EMIT_CONDITIONS = 1 << 23,     /* a condition may be a model error */
   EMIT_RECEIVER_FAILED = 1 << 24 /* so may the `provided` clause of a receiver */
 };
 
-/* Where in the generated text something is printed. Handed down by value of its parts: whoever
- * needs another context for a part makes a copy. */
+/* The context in which code is printed. A function that needs a different context for a part of
+ * its code passes on a modified copy. */
 struct emit_context {
-  const char *work;         /* the row that is written: variables that the current event has
-                             * written are read from it, all others from the old state `s` */
-  const char *now;          /* where special expressions look: "s" or "row" */
-  const char *frame;        /* of own variables that are read (models with instances), */
-  const char *target_frame; /* and of those that are written */
-  uint32_t mover;           /* synchronous systems: writes go to `own` and to `row`, and a
-                             * conflict check says whose they are; 0: plain writes */
-  struct emit_escape {      /* what a failed check does: head, fault, tail */
+  /* The name of the row being written. Variables that the current event has written are read
+   * from it, and all others from the old state `s`. */
+  const char *work;
+  const char *now;          /* the state that special expressions read: "s" or "row" */
+  const char *frame;        /* frame offset for reading local variables */
+  const char *target_frame; /* frame offset for writing them */
+  /* In a synchronous system, the number of the writing process, from 1. Its writes go to both
+   * `own` and `row`, and are checked for conflicts. 0 in other systems. */
+  uint32_t mover;
+  struct emit_escape { /* the code for a failed check is head, fault number, tail */
     char head[96], tail[48];
     unsigned needs; /* enum emit_helper */
   } escape;
@@ -89,32 +89,36 @@ struct emit {
   const struct ir_actions *actions;
   struct ts_shape *shape;
   struct arena *arena;
+  /* counts_predecessors: also print the code of backward/. */
   bool report_truncation, fold_all, counts_back;
   bool has_committed;    /* some location of the model is committed */
   uint32_t failed_start; /* see struct native_options */
-  bool by_offset;        /* variables are named by where they are in the state */
+  bool by_offset;        /* refer to variables by numeric offset instead of by name */
 
   struct text body, tables, expr, place;
-  struct text *out; /* &body */
+  struct text *out; /* where lines are printed; usually &body */
   uint32_t depth;   /* of indentation */
-  uint32_t temps;   /* used in the current event */
+  uint32_t temps;   /* temporaries used in the current event */
   uint32_t lines;   /* printed so far */
+  /* enum emit_helper */
   unsigned helpers;
 
   bool escaped; /* a check was printed since this was cleared */
 
-  uint32_t *written, event; /* written[variable] == event: by the current event */
+  /* written[variable] == event if the current event has written the variable. */
+  uint32_t *written, event;
 
-  /* Prints an expression of a kind after IR_COND; returns how high operators are above
-   * each other in it. */
+  /* Prints a *special* expression, which is one of a kind after IR_COND, and returns its
+   * nesting depth. This is a pointer so that expr.c does not depend on process_expr.c. */
   uint32_t (*special)(struct emit *, const struct emit_context *, const struct ir_expr *);
 
-  /* Models with instances. Own variables are at offsets from `at`, in generated code. */
+  /* Models with instances. Generated code addresses local variables relative to `at`. */
   bool has_frames;
   uint32_t labels;
-  uint32_t *statement;            /* by template: its first statement */
-  uint32_t *kind_number, n_kinds; /* by channel: which kind */
-  const struct ir_channel **kind; /* [n_kinds] */
+  uint32_t *statement; /* by template: the number of its first statement */
+  /* by channel: its kind; channels of a kind have the same layout */
+  uint32_t *kind_number, n_kinds;
+  const struct ir_channel **kind; /* by kind: a representative channel */
   uint32_t n_global_channels, most_fields, most_zeroes;
   bool has_own_channels;
   struct {
@@ -128,8 +132,8 @@ struct emit {
   struct emit_faults {
     struct ts_fault *at;
     uint32_t n, capacity;
-  } faults, late_faults;  /* the latter follow the former in the shape */
-  const char *fault_base; /* C text before the number of a fault in a check */
+  } faults, late_faults;  /* late faults come last in the shape */
+  const char *fault_base; /* C text that precedes the fault number in a check */
   struct emit_places {
     struct ts_place *at;
     uint32_t n, capacity;
@@ -143,89 +147,92 @@ extern const char emit_abi_text[], emit_common_text[], emit_plain_text[], emit_m
 
 /* ---- runtime_text.c ---- */
 
-/* Of an embedded text what is used (enum emit_helper). */
+/* Appends an .inc text, omitting sections that `used` (enum emit_helper) does not need. */
 void emit_embedded(struct text *, const char *text, unsigned used);
 
 /* ---- text.c ---- */
 
 void emit_line(struct emit *, const char *format, ...) __attribute__((format(printf, 2, 3)));
-/* Puts a short line in front of what was printed since `at`. */
+/* Inserts a line of at most 256 bytes at position `at` of the output. */
 void emit_insert(struct emit *, size_t at, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
-/* The same if the word is mentioned there. */
+/* Inserts `line` at position `at` if `word` occurs after it. True if it did. */
 bool emit_declare(struct emit *, size_t at, const char *word, const char *line);
-/* A statement around the expression that begins at `from` in `expr`, and takes it
- * away: head, expression, tail. */
+/* Prints the line head, expression, tail. The expression starts at `from` in `expr`, and is
+ * removed from there. */
 void emit_statement(struct emit *, const char *head, size_t from, const char *tail);
-/* Takes the expression that begins at `from` away. */
+/* Removes the text from position `from` to the end of `expr`. */
 void emit_drop(struct emit *, size_t from);
-/* Names of offsets. */
+/* These append the names of the offset constants in generated code. */
 void emit_variable_name(struct text *, const struct ir_variable *);
 void emit_location_name(struct text *, const struct ir_process *);
 void emit_channel_name(struct text *, const struct ir_channel *, uint32_t field);
 void emit_count_name(struct text *, const struct ir_channel *);
-/* Where the edge is in the model, as a comment line. */
+/* Prints a comment with the edge's source line, process and locations. */
 void emit_edge_comment(struct emit *, const char *role, const struct ir_process *,
                        const struct ir_edge *);
 
 /* ---- tables.c ---- */
 
+/* These return the number of a fault or truncation, and register it if its key is new. */
 uint32_t emit_fault(struct emit *, const void *key, enum emit_use, struct span,
                     const char *message);
 uint32_t emit_truncation(struct emit *, const void *key, struct span);
-/* The number of a constant table; prints it when first asked. */
+/* The number of the table for a constant array. Prints the table on first use. */
 uint32_t emit_table(struct emit *, const struct ir_variable *);
 
 /* ---- checks.c ---- */
 
-/* Moves the expression that begins at `from` into a temporary; it reads its name
- * from then on. */
+/* Assigns the expression at `from` to a temporary, whose name replaces it in `expr`. */
 void emit_spill(struct emit *, size_t from);
-/* A context that reads `now`, writes `work` and has no way out of a failed check yet. */
+/* A context that reads `now` and writes `work`. Its escape is not set yet. */
 struct emit_context emit_context(const char *now, const char *work);
-/* Sets what a failed check does: head, fault, tail. Both are cut copies. */
+/* Sets the code for a failed check. `head` and `tail` are copied, and truncated if too long. */
 void emit_escape(struct emit_context *, unsigned needs, const char *head, const char *tail);
-/* A check: if the condition holds, the event is a model error. */
+/* Prints a check that raises `fault` if the formatted condition holds. */
 void emit_check(struct emit *, const struct emit_context *, uint32_t fault, const char *format,
                 ...) __attribute__((format(printf, 4, 5)));
-/* The same for a fault that is computed: `fault` is C text, whose value may be TS_NONE. */
+/* Like emit_check(), for a computed fault: `fault` is C text, whose value may be TS_NONE. */
 void emit_check_fault(struct emit *, const struct emit_context *, const char *fault);
-/* Reading or writing `bytes` of a vector: emit_cell(), an offset, emit_cell_end(). */
+/* To access a *cell*, which is a number of 1, 2 or 4 bytes in the vector `base`, print
+ * emit_cell(), then its offset, then emit_cell_end(). */
 void emit_cell(struct text *, const char *base, uint32_t bytes, bool is_signed);
 const char *emit_cell_end(uint32_t bytes, bool is_signed);
 void emit_mark_written(struct emit *, uint32_t slot);
+/* The vector to read a slot from: in->work if the event has written its variable, else "s". */
 const char *emit_base(const struct emit *, const struct emit_context *, uint32_t slot);
 
 /* ---- expr.c ---- */
 
-/* Appends an expression to `expr`. As an operand it is bracketed where needed; a
- * truth is an expression whose value is only asked to be zero or not. */
+/* These append an expression to `expr`. emit_operand() adds parentheses where needed, and
+ * emit_bare() omits the outer ones. emit_truth() converts the value to 0 or 1. */
 void emit_operand(struct emit *, const struct emit_context *, const struct ir_expr *);
 void emit_bare(struct emit *, const struct emit_context *, const struct ir_expr *);
 void emit_truth(struct emit *, const struct emit_context *, const struct ir_expr *, bool bare);
-/* Whether a guard (NULL: true) is decided by the ranges, and cannot fail. */
+/* Whether value ranges decide a guard (NULL: true). EMIT_DEPENDS if it may also fail. */
 enum emit_decided { EMIT_NEVER, EMIT_ALWAYS, EMIT_DEPENDS };
 enum emit_decided emit_decide(struct emit *, const struct emit_context *,
                               const struct ir_expr *);
-/* emit_spill() of an operand that is still to be printed; leaves nothing in `expr`. */
+/* Evaluates an expression into a temporary and writes its name. `expr` stays unchanged. */
 void emit_spill_operand(struct emit *, const struct emit_context *, const struct ir_expr *,
                         char *name, size_t size);
-/* An index for `length` elements, checked, as an operand in `expr`. */
+/* Appends the index of an array element to `expr`, with a bounds check if it needs one. */
 void emit_index(struct emit *, const struct emit_context *, const struct ir_expr *reference);
 
 /* ---- write.c ---- */
 
-/* Begins the effects of an event: nothing is written yet. */
+/* Begins a new event, which has written no variable yet. */
 void emit_begin_event(struct emit *);
+/* Prints the update of the control location. */
 void emit_move(struct emit *, const struct emit_context *, const struct ir_process *,
                const struct ir_edge *);
-/* The operation of an edge on a buffered channel. */
+/* Prints the send or receive of an edge on a buffered channel (DVE). */
 void emit_channel(struct emit *, const struct emit_context *, const struct ir_edge *);
-/* The values of a handshake. */
+/* Prints the assignment of the sent values to the receiver's targets (DVE rendezvous). */
 void emit_pass(struct emit *, const struct emit_context *, const struct ir_edge *sender,
                const struct ir_edge *receiver);
 
-/* target = value, a C expression without side effects. */
+/* A value for emit_store() to assign. `text` is a C expression without side effects. */
 struct emit_value {
   const char *text;
   struct ir_range range;
@@ -233,16 +240,17 @@ struct emit_value {
 };
 void emit_store(struct emit *, const struct emit_context *, const struct ir_expr *target,
                 const struct emit_value *);
-/* Makes the value at the end of `expr` fit a type. */
+/* Truncates the value at `from` in `expr` to a type, unless its range already fits. */
 void emit_fit(struct emit *, size_t from, struct ir_range, const struct ir_type *,
               const void *key, struct span);
 void emit_assign(struct emit *, const struct emit_context *, const struct ir_effect *);
 
 /* ---- c_calls.c ---- */
 
-/* In a function that has `ts`: tells `run` where C text is called, if the model has any. */
+/* If the model has embedded C, prints the initialisation of run->pieces from `ts`. `run` is the
+ * prefix for the member, such as "run->". */
 void emit_know_pieces(struct emit *, const char *run);
-/* Calls a piece on a row; what it gives is the variable `value`. */
+/* Prints a call of a fragment on a row. The result goes to the variable named `value`. */
 void emit_piece(struct emit *, const struct emit_context *, const struct ir_piece *,
                 const char *row, const char *value);
 void emit_c_code(struct emit *, const struct emit_context *, const struct ir_effect *);
@@ -257,107 +265,115 @@ void emit_effect_list(struct emit *, const struct emit_context *, const struct i
 
 /* process_expr.c */
 uint32_t emit_special(struct emit *, const struct emit_context *, const struct ir_expr *);
-/* Where a channel is used: the check that no other process claims that use, if any may. */
+/* Prints the check that no other process has claimed this use of a channel with xr or xs. */
 void emit_exclusive(struct emit *, const struct emit_context *, const struct ir_expr *channel);
-/* The name of the frame that a FOREIGN refers to, checked. */
+/* Prints the checked lookup of the frame that an IR_FOREIGN refers to, and writes the name of
+ * the variable that holds its offset. */
 void emit_foreign_frame(struct emit *, const struct emit_context *, const struct ir_expr *,
                         bool is_target, char name[24]);
 
 /* channels.c */
-struct emit_place {                 /* a channel at hand */
-  const struct ir_channel *channel; /* or one that is laid out alike */
-  char at[24];                      /* its offset */
+struct emit_place {                 /* how generated code refers to a channel */
+  const struct ir_channel *channel; /* the channel, or another of the same kind */
+  char at[24];                      /* its offset; this and the next two are C text */
   char component[24];
   char number[24];
-  uint32_t value;  /* the same if it is constant, else 0 */
-  size_t searched; /* what was printed since then uses what emit_search_channel() found */
+  uint32_t value;  /* the channel's number if that is constant, else 0 */
+  size_t searched; /* the output position just after emit_search_channel() */
 };
+/* Groups the channels into kinds, and counts global channels and fields. */
 void emit_find_kinds(struct emit *);
-/* The channel of a constant number, or NULL. */
+/* If the expression always denotes one global channel, returns it and fills in the reference.
+ * Otherwise returns NULL. */
 const struct ir_channel *emit_constant_channel(const struct emit *, const struct ir_expr *,
                                                struct emit_place *);
-/* Prints the search for the channel of a number; the place has no channel yet. True: there
- * are several kinds, and `kind` names the variable that says which. */
+/* Prints the run-time lookup of a channel number, and fills in the reference except for
+ * `channel`. True if there are several kinds; `kind` then names the variable that selects
+ * one. */
 bool emit_search_channel(struct emit *, const struct emit_context *, const struct ir_expr *,
                          struct emit_place *, char kind[24]);
-/* Once all that uses it is printed: declares what of it is used. */
+/* Call after the code that uses the lookup. Declares the variables that this code mentions. */
 void emit_end_search(struct emit *, const struct emit_place *, const char *kind);
-/* The condition that the operation can be done, in `expr`; `at` names where the message is
- * found. */
+/* Appends to `expr` the condition under which an operation on a buffered channel is executable.
+ * `at` receives the C text for the index of the matching message. */
 void emit_can(struct emit *, const struct emit_context *, const struct ir_operation *,
               const struct emit_place *, char at[24]);
-/* In `expr`, whether the values of an open handshake match; false: all do. */
+/* Appends to `expr` the condition that the offered rendezvous message matches a receive. False
+ * if every message matches, so that nothing was appended. */
 bool emit_matches(struct emit *, const struct emit_context *, const struct ir_operation *);
-void emit_find_channel(struct emit *); /* the function that finds one by its number */
-/* Where column f begins; field f of message `index`, and the count, as C text in out. */
+void emit_find_channel(struct emit *); /* prints the tables and the function for lookups */
+/* The offset of field f's array within a channel. The next two functions write to `out` the C
+ * text for field f of message `index`, and for the message count. */
 uint32_t emit_place_column(const struct ir_channel *, uint32_t f);
 const char *emit_place_cell(char *out, size_t size, const struct emit_place *, const char *base,
                             uint32_t f, const char *index);
 const char *emit_place_count(char *out, size_t size, const struct emit_place *,
                              const char *base);
-/* Whether a received value is compared and not assigned; how many values have a field. */
+/* True if an argument of a receive is compared instead of assigned. */
 bool emit_is_match(const struct ir_expr *);
+/* The number of an operation's values for which the channel has a field. */
 uint32_t emit_used_values(const struct ir_operation *, const struct ir_channel *);
 
-/* channel_ops.c */
+/* channel_ops.c: prints a send or receive on a buffered channel. `at` is from emit_can(). */
 void emit_do(struct emit *, const struct emit_context *, const struct ir_operation *,
              const struct emit_place *, const char *at);
-/* A handshake: the sent values into run->value; what is dead where the sender goes; their
- * assignment. */
+/* The parts of a rendezvous: storing the sent values in run->value, listing the sender's dead
+ * variables in run->zero, and assigning the values in the receiver. */
 void emit_give(struct emit *, const struct emit_context *, const struct ir_operation *,
                const struct emit_place *);
 void emit_give_zeroes(struct emit *, const struct ir_edge *);
 void emit_take(struct emit *, const struct emit_context *, const struct ir_operation *);
 
-/* instances.c: all functions of a model with instances; those that it may need, once all
- * others are printed. */
+/* instances.c: prints the functions of a model with instances. emit_needed() is called after
+ * all other code, and prints the helpers that it uses. */
 void emit_instances(struct emit *);
 void emit_needed(struct emit *);
 
-/* trace.c: the function that moves the trace of the model, if it has one. */
+/* trace.c: prints observe(), which advances the model's trace or notrace, if it has one. */
 void emit_trace(struct emit *);
-/* Whether the operation, on the channel of this number (C text), may move it. */
+/* True if the trace may observe the operation. `number` is the channel number as C text. */
 bool emit_is_observed(const struct emit *, const struct ir_operation *, const char *number,
                       bool handshake);
-/* Moves it: a message whose values are given one by one, or as an array (C text). Needs `row`,
- * `changed` and `broken`. */
+/* These print a call of observe(), with the message as the name of an array or as single
+ * values. The variables `row`, `changed` and `broken` must be in scope. */
 void emit_observe(struct emit *, const struct emit_context *, bool sends, const char *number,
                   const char *values);
 void emit_observe_message(struct emit *, const struct emit_context *, bool sends,
                           const char *number, const char *const *value, uint32_t n);
 
-/* process.c */
+/* process.c: prints the step functions of a template. */
 void emit_steps(struct emit *, const struct ir_process *);
 
-/* start.c: the functions that make a process of a template, and that of the first
- * state. */
+/* start.c: these print the functions that create processes, and the initial state. */
 void emit_starts(struct emit *);
 void emit_first(struct emit *);
 
-/* frames.c: tables that say who lives where, and, once all else is printed, the
- * functions that look into them. */
+/* frames.c: these print the tables of process slots and, after all other code, the functions
+ * that read them. */
 void emit_frames(struct emit *);
 void emit_frame_functions(struct emit *);
-/* `l = ` the control location of process i, by its template. */
+/* Prints a switch that sets `l` to the control location of process `i` in the state `base`. */
 void emit_locations(struct emit *, const char *base);
-/* A table of a flag per template and location, and where each template's begin. */
+/* Prints a table `name` with a flag per template and location, which mark() sets, and a table
+ * `name`_first with each template's first index. */
 void emit_flags(struct emit *, const char *name,
                 void (*mark)(const struct ir_process *, bool *flag));
 /* How many states inside an atomic sequence can be held at once. */
 uint32_t emit_held_rows(const struct emit *);
+/* Prints the macros that machine.inc needs. */
 void emit_machine_head(struct emit *, struct text *);
 
-/* next_state.c */
+/* next_state.c: these print successors() and ends() and, later, the helpers that they use. */
 void emit_door(struct emit *);
 void emit_door_needed(struct emit *);
 
-/* mentions.c */
+/* mentions.c: true if the model has an expression of this kind. */
 bool emit_in_model(const struct ir_model *, enum ir_expr_kind);
 
-/* predecessors.c: the function that counts what is before a state, for as many actions as it
- * can; says in `compiled` which. */
+/* backward/predecessors.c: prints the function that counts a state's predecessors, for as many
+ * actions as possible, and records which actions it covers. */
 void emit_before(struct emit *, struct undo *);
-/* instances.c: the same of models with instances. */
+/* backward/instances.c: does so for a model with instances. */
 void emit_before_seats(struct emit *, struct undo *);
 
 /* ---- event.c, sync.c ---- */
@@ -365,7 +381,7 @@ void emit_before_seats(struct emit *, struct undo *);
 void emit_process(struct emit *, const struct ir_process *);
 void emit_successors(struct emit *);
 void emit_common_step(struct emit *);
-/* Components that an action may change, as ts_edge has them. */
+/* The components that an action may change, in the format of ts_edge.changed. */
 uint64_t emit_changed(const struct emit *, uint32_t action);
 
 #endif

@@ -1,36 +1,37 @@
-/* The part of every compiled model with instances that is the same (native/emit/machine.inc).
+/* Run-time support for models with process instances (native/emit/machine.inc).
  *
- * The generated functions report plain steps (from one stored state to the next) themselves. A
- * step after which control is kept leads to a state that is not stored: it is held, here, on a
- * stack of rows, until all ways on from it have been followed. All ways of one first step are
- * one action's events, numbered in the order in which they arrive at a state that is stored.
+ * The generated functions report *plain* steps, which lead from one stored state to the next,
+ * by themselves. A step after which the process keeps control leads to an unstored state. That
+ * state is *held* on a stack of rows until all paths from it have been explored. The paths that
+ * begin with one step are the events of that step's action, numbered in the order in which they
+ * reach a stored state.
  *
- * The generated functions know nothing of this: they look from a held state as they
- * look from a stored one. While a sequence is open (`inside`) nothing is reported unless
- * arrives() says so, and what has been reported is named anew when the sequence is over.
+ * The generated functions expand a held state just like a stored one. While a sequence is open
+ * (`inside`), arrives() decides what is reported, and end() then assigns action and choice.
  *
- * A sequence may run in a cycle. Steps that could close one are marked by the generator;
- * states after them stay on the stack while their successors are followed (the first
- * ones all, later ones more and more thinly), and each new one is compared with them.
+ * A sequence may loop. The generator marks the steps that can close a cycle. States after such
+ * steps stay on the stack while their successors are explored (the first 16 on a path, then
+ * those at powers of two), and each new one is compared with them.
  *
- * Given: STRIDE and COPY; HELD, the rows of the stack; FIELDS, the most values of a
- * message; STATEMENTS; LIVE(row), the number of processes; functions that are generated. What
- * follows a line of "@" and names is printed only if one of them is used. */
+ * The generator defines STRIDE, COPY, HELD (rows of the stack), FIELDS (the most values in a
+ * message), STATEMENTS, LIVE(row) (the number of processes), and the functions that are only
+ * declared here. Sections are included only if needed; see common/runtime_text.c.
+ */
 //@ RUNS
-struct held { /* a state inside a sequence */
+struct held { /* an unstored state inside a sequence */
   uint64_t changed;
   uint32_t self, fault, length, step, loops;
   uint8_t expanded, cycle;
 };
 //@
 
-/* One call of successors(). */
+/* The state of one call of successors(). */
 struct run {
   struct ts_edge *edges;
   uint8_t *rows;
-  uint64_t stride; /* from row to row */
-  uint32_t limit; /* below it every enabled event is wanted, */
-  uint32_t sieve; /* and below this one every one that is not in `skip`; both 0: ask */
+  uint64_t stride; /* bytes from one row to the next */
+  uint32_t limit; /* while n is below this, every enabled event is reported */
+  uint32_t sieve; /* likewise, except those in `skip`; if both are 0, wanted() decides */
   uint32_t capacity, first, first_choice;
   int32_t full;
   const uint64_t *skip;
@@ -43,27 +44,29 @@ struct run {
   const struct ts_pieces *pieces;
 //@
   uint32_t ticks, stopped;
-  uint32_t length;  /* of the state that is looked from */
-  uint32_t any;     /* something was executable */
-  uint32_t timeout; /* nothing was */
-  uint32_t base, step; /* trace: the step before, and the last one */
-  /* A sequence of steps. */
+  uint32_t length;  /* of the state being expanded */
+  uint32_t any;     /* some step was executable */
+  uint32_t timeout; /* the value of Promela's timeout */
+  uint32_t base, step; /* trace records of the previous and the latest step */
+  /* The open sequence. `muted`: its events are not reported. `from`: the first choice to
+   * report. kept_*: values that end() restores. `top`: the number of held states. */
   uint32_t inside, muted, probe, action, choice, from, kept_limit, kept_sieve, kept_any;
   uint32_t kept_length, kept_timeout, top, loops;
   uint32_t late_fault, late_step; /* reported as the last event of the action */
   struct held *held;
   uint8_t *stack;
-  uint32_t asked[8]; /* probe: the processes asked about, one bit each */
+  uint32_t asked[8]; /* probe: the processes being tested, one bit each */
   uint32_t probe_fault; /* probe: the first model error in a condition, or TS_NONE */
-  /* What the step just done did. */
+  /* Results of the latest step: changed components, failed assertion (`broken`), new length
+   * (`grown`) and model error. */
   uint64_t changed;
   uint32_t broken, grown, fault;
-  /* An open handshake. */
+  /* The rendezvous being offered. */
   int32_t channel;
   uint32_t fields, partner, sender, sender_at, sender_bytes, sender_to;
   int32_t value[FIELDS];
 //@ ZEROES
-  uint32_t n_zeroes; /* what is dead where the sender goes */
+  uint32_t n_zeroes; /* the sender's dead variables, to be reset */
   struct {
     uint32_t at, bytes;
   } zero[ZEROES];
@@ -74,7 +77,7 @@ struct run {
 #define STACK(i) (run->stack + (uint64_t)(i) * STRIDE)
 //@
 
-/* The event that led to row n. */
+/* Records the event that led to row n, and increments n. */
 #define TELL(a, mask, bytes)                        \
   do {                                              \
     struct ts_edge *const edge = run->edges + n++;  \
@@ -88,8 +91,8 @@ struct run {
 
 #define BIT(component) (1ull << ((component) < 63 ? (component) : 63))
 
-/* Whether an enabled plain step is to be reported. Written out, for an instant compiler does not
- * inline. One that is skipped was executable all the same. */
+/* Whether to report an enabled plain step. These are macros because libtcc does not inline. A
+ * skipped step still counts as executable. */
 #define PASSES(n, a) ((n) < run->sieve && !(run->skip[(a) >> 6] >> ((a) & 63) & 1))
 #define WANTED(n, a)                        \
   ((n) < run->limit || PASSES((n), (a)) ||  \
@@ -106,7 +109,7 @@ static void note_endless(struct run *run, const uint8_t *s, uint32_t number);
 static int32_t can_move(struct run *run, const uint8_t *s, int32_t number);
 //@
 
-/* ---- reporting ------------------------------------------------------------------- */
+/* ---- reporting ---- */
 
 static void word(struct ts_trace *trace, uint32_t value) {
   if (trace->n < trace->capacity)
@@ -124,7 +127,7 @@ static NOINLINE void tell_step(struct run *run, uint32_t action) {
 
 //@ INNER
 
-/* A step inside a d_step, after the one before. */
+/* Records a step inside a d_step, linked to the latest step. */
 static NOINLINE void tell_inner(struct run *run, uint32_t action) {
   const uint32_t base = run->base;
   run->base = run->step;
@@ -145,7 +148,7 @@ static NOINLINE void tell_values(struct run *run, uint32_t kind) {
 
 //@
 
-/* Whether a way that arrives now is to be reported. */
+/* Numbers a path that has just ended, and decides whether to report it. */
 static NOINLINE int32_t arrives(struct run *run, uint32_t n) {
   const uint32_t choice = run->choice++;
   run->any = 1;
@@ -162,7 +165,7 @@ static NOINLINE int32_t arrives(struct run *run, uint32_t n) {
   return 0;
 }
 
-/* Whether an enabled plain step is to be reported, where that is not plain. */
+/* The slow path of WANTED. Sets the cursor if the batch is full. */
 static NOINLINE int32_t wanted(struct run *run, uint32_t n, uint32_t action) {
   run->any = 1;
   if (run->inside) {
@@ -190,7 +193,7 @@ static NOINLINE int32_t wanted(struct run *run, uint32_t n, uint32_t action) {
 
 //@ FAILED RUNS CONDITIONS
 
-/* The event is a model error. */
+/* Reports the event as a model error. Returns the new number of rows. */
 static NOINLINE uint32_t failed(struct run *run, uint32_t n, uint32_t action, uint32_t fault) {
   struct ts_edge *const edge = run->edges + n;
   memset(ROW(n), 0, STRIDE);
@@ -216,6 +219,7 @@ static NOINLINE uint32_t condition_failed(struct run *run, uint32_t n, uint32_t 
 
 //@ BROKE RUNS
 
+/* Marks the latest row as a failed assertion. */
 static NOINLINE void broke(struct run *run, uint32_t n, uint32_t fault) {
   run->edges[n - 1].kind = TS_ASSERTION;
   run->edges[n - 1].fault = fault;
@@ -225,7 +229,7 @@ static NOINLINE void broke(struct run *run, uint32_t n, uint32_t fault) {
 
 #define PIECES(ts) (*(const struct ts_pieces *const *)(const void *)(ts))
 
-/* Calls a piece of C text; what went wrong, or 0. */
+/* Calls a fragment of embedded C. Returns 0, or an error code of ts_pieces.call. */
 static NOINLINE uint32_t piece(struct run *run, uint32_t number, const uint8_t *row,
                                uint32_t frame, uint32_t self, int32_t *value) {
   const uint32_t how = run->pieces->call(run->pieces, number, (uint8_t *)row, frame, self,
@@ -236,14 +240,14 @@ static NOINLINE uint32_t piece(struct run *run, uint32_t number, const uint8_t *
 }
 //@ CUT
 
-/* Assignment i cut a value. */
+/* Records the first value that assignment i truncated. */
 static NOINLINE void cut(struct run *run, uint32_t i, int32_t value) {
   if (run->truncated && run->truncated[i] == 0)
     run->truncated[i] = TS_CUT | (uint32_t)value;
 }
 //@ RUNS
 
-/* Every so often within one event of many steps: whether to stop. */
+/* Polls periodically during an event of many steps. True if a stop was requested. */
 #define TICK(run) ((++(run)->ticks & 4095) == 0 && ticked(run))
 
 static NOINLINE int32_t ticked(struct run *run) {
@@ -252,9 +256,10 @@ static NOINLINE int32_t ticked(struct run *run) {
   return (int32_t)run->stopped;
 }
 
-/* ---- sequences of steps ------------------------------------------------------------ */
+/* ---- sequences of steps ---- */
 
-/* The state that is held at stack[i] is part of what was reported and pushed since. */
+/* Passes a state's changed components and fault on to its successors: the rows from `before` to
+ * n, and the held states from `below` up. */
 static void inherit(struct run *run, uint64_t changed, uint32_t fault, uint32_t below,
                     uint32_t before, uint32_t n) {
   uint32_t i;
@@ -280,6 +285,7 @@ static int32_t same_rows(const uint8_t *a, const uint8_t *b) {
   return 1;
 }
 
+/* True if the held state h, whose row is s, equals an expanded state below it. */
 static int32_t repeats(const struct run *run, const struct held *h, const uint8_t *s) {
   uint32_t i;
   for (i = 0; &run->held[i] < h; i++)
@@ -288,7 +294,8 @@ static int32_t repeats(const struct run *run, const struct held *h, const uint8_
   return 0;
 }
 
-/* A sequence begins with this action, unless one is open already. */
+/* Opens a sequence with this action, unless one is open. Returns 1 if it did, and the caller
+ * must then call end(). */
 static NOINLINE int32_t begin(struct run *run, uint32_t action) {
   if (run->inside) {
     if (run->trace && !run->muted)
@@ -317,12 +324,13 @@ static NOINLINE int32_t begin(struct run *run, uint32_t action) {
   return 1;
 }
 
-/* Whether a step is to be done: it is executable, but perhaps nobody asks what follows. */
+/* Records that a step is executable. Returns whether its successors are needed. */
 static int32_t passes(struct run *run) {
   run->any = 1;
   return !run->muted && !run->full;
 }
 
+/* Ends a path in a state that will be stored. */
 static uint32_t arrive(struct run *run, uint32_t n, const uint8_t *row, uint64_t changed,
                        uint32_t length, uint32_t fault) {
   if (!arrives(run, n))
@@ -335,7 +343,8 @@ static uint32_t arrive(struct run *run, uint32_t n, const uint8_t *row, uint64_t
   return n;
 }
 
-/* Follows all ways on from the topmost held state. */
+/* Expands the topmost held state, or pops it if it is done. If its process is blocked there,
+ * the sequence loses atomicity and the state becomes a successor. */
 static uint32_t go_on(struct run *run, uint32_t n) {
   struct held *const h = &run->held[run->top - 1];
   const uint32_t below = run->top, before = n;
@@ -379,14 +388,14 @@ static uint32_t go_on(struct run *run, uint32_t n) {
   return n;
 }
 
-/* A way ends in a model error. */
+/* Ends a path in a model error. */
 static NOINLINE uint32_t stop(struct run *run, uint32_t n, uint32_t fault) {
   return arrives(run, n) ? failed(run, n, run->action, fault) : n;
 }
 
-/* The sequence is over when nothing is held any more. A path that never ends is an event only
- * if an assertion fails on it: the action's last one, without a successor. The same holds for a
- * receiver whose `provided` clause fails. */
+/* Explores all held states, numbers the events and closes the sequence. A path that never ends
+ * is an event only if an assertion fails on it. That event is the action's last one and has no
+ * successor. The same holds for a receiver whose `provided` clause raises a model error. */
 static NOINLINE uint32_t end(struct run *run, uint32_t n, uint32_t before) {
   const uint32_t any = run->any;
   uint32_t i;
@@ -414,13 +423,13 @@ static NOINLINE uint32_t end(struct run *run, uint32_t n, uint32_t before) {
 
 //@ INNER
 
-/* The same where the step may have been made outside of a sequence. */
+/* Reports a model error in a d_step. `quick`: it was executed without opening a sequence. */
 static NOINLINE uint32_t fails(struct run *run, uint32_t n, uint32_t action, int32_t quick,
                                uint32_t fault) {
   return quick ? failed(run, n, action, fault) : stop(run, n, fault);
 }
 
-/* A step that was made outside of a sequence needs one after all. */
+/* Opens a sequence for a d_step that was executed without one, and copies its row there. */
 static NOINLINE int32_t hold(struct run *run, uint32_t action, const uint8_t *row) {
   const int32_t outer = begin(run, action);
   run->any = 1;
@@ -430,8 +439,8 @@ static NOINLINE int32_t hold(struct run *run, uint32_t action, const uint8_t *ro
 
 //@ RUNS
 
-/* The step that was done to the row on top of the stack: its process keeps control
- * (how = 1), or not (0), or the step failed (2). */
+/* Continues after a step whose result is in STACK(run->top). `how` is 0 if the process gives up
+ * control, 1 if it keeps control, and 2 if the step raised a model error. */
 static NOINLINE uint32_t proceed(struct run *run, uint32_t n, uint32_t self, uint32_t how,
                                  uint32_t cycle) {
   struct held *const h = &run->held[run->top];
@@ -453,8 +462,8 @@ static NOINLINE uint32_t proceed(struct run *run, uint32_t n, uint32_t self, uin
 
 //@ CYCLES
 
-/* Inside a d_step: whether the row has been there before (R. P. Brent's way: it is
- * compared with one that was kept at a power of two). */
+/* Detects a cycle inside a d_step with Brent's algorithm: the row is compared with a copy that
+ * is renewed at each power of two. Also returns 1 if a stop was requested. */
 static NOINLINE int32_t cycles(struct run *run, const uint8_t *row, uint32_t *count) {
   uint8_t *const kept = STACK(HELD + 1);
   if ((*count && same_rows(kept, row)) || TICK(run))

@@ -1,19 +1,20 @@
-/* One call of successors(). */
+/* Run-time support for models with a fixed set of processes (native/emit/plain.inc). A `struct
+ * run` holds the state of one call of successors(). */
 struct run {
   struct ts_edge *edges;
   uint8_t *rows;
-  uint64_t stride; /* from row to row */
-  uint32_t limit; /* below it every enabled event is wanted */
+  uint64_t stride; /* bytes from one row to the next */
+  uint32_t limit; /* while n is below this, every enabled event is reported */
   uint32_t capacity, first, first_choice;
   int32_t full, committed;
   const uint64_t *skip;
   struct ts_event *cursor;
   uint64_t *truncated;
-  uint32_t sieve; /* below it every one that is not in `skip` */
+  uint32_t sieve; /* while n is below this, every one that is not in `skip` */
 };
 //@ TELL
 
-/* The event that led to row n. */
+/* Records the event that led to row n, and increments n. */
 #define TELL(a, mask)                               \
   do {                                              \
     struct ts_edge *const edge = run->edges + n++;  \
@@ -26,7 +27,8 @@ struct run {
   } while (0)
 //@ WANTED
 
-/* Whether an enabled event is to be reported, where that is not plain. */
+/* The slow path: decides whether to report an enabled event. Sets the cursor if the batch is
+ * full. */
 static NOINLINE int32_t wanted(struct run *run, uint32_t n, uint32_t action) {
   if (run->full || action < run->first || (action == run->first && run->first_choice))
     return 0;
@@ -41,7 +43,7 @@ static NOINLINE int32_t wanted(struct run *run, uint32_t n, uint32_t action) {
 }
 //@ FAILED
 
-/* The event is a model error. */
+/* Reports the event as a model error. Returns the new number of rows. */
 static NOINLINE uint32_t failed(struct run *run, uint32_t n, uint32_t action, uint32_t fault) {
   struct ts_edge *const edge = run->edges + n;
   memset(ROW(n), 0, STRIDE);
@@ -56,7 +58,7 @@ static NOINLINE uint32_t failed(struct run *run, uint32_t n, uint32_t action, ui
 }
 //@ CUT
 
-/* Assignment i cut a value. */
+/* Records the first value that assignment i truncated. */
 static NOINLINE void cut(struct run *run, uint32_t i, int32_t value) {
   if (run->truncated && run->truncated[i] == 0)
     run->truncated[i] = TS_CUT | (uint32_t)value;

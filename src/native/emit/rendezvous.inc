@@ -2,6 +2,7 @@
 
 /* Rendezvous in compiled models (native/emit/rendezvous.inc); follows machine.inc. */
 
+/* Moves the sender to its target location, and resets its dead variables. */
 static void move_sender(const struct run *run, uint8_t *row) {
   uint8_t *const at = row + run->sender_at;
 //@ ZEROES
@@ -16,13 +17,13 @@ static void move_sender(const struct run *run, uint8_t *row) {
     *(uint32_t *)at = run->sender_to;
 }
 
-/* The message in run->value has been sent by process `self`: all that can receive it, of
- * those whose bit in `who` is set. */
+/* Offers the message in run->value, which process `self` sends, to each other process whose bit
+ * is set in `who`. Sets run->partner if one of them can receive it. */
 static NOINLINE uint32_t handshake(struct run *run, const uint8_t *s, uint32_t n, uint32_t self,
                                    uint64_t changed, uint64_t who) {
   const uint32_t below = run->top, before = n, any = run->any, base = run->base;
   uint32_t i = LIVE(s);
-  if (run->probe) { /* a partner is not asked for, and there is no room for what would be sent */
+  if (run->probe) { /* a probe needs no partner, and has no space for successors */
     run->any = 1;
     run->partner = 0;
     run->channel = 0;

@@ -1,7 +1,7 @@
-/* c_calls.c - calls of C text of the model (ir/embedded.h), which is compiled apart.
+/* c_calls.c - prints calls of embedded C (ir/embedded.h), which is compiled separately.
  *
- * A call may go wrong in several ways, which are faults in a row: the crashes that the guard
- * knows, a precondition that does not hold, and a call that had to be stopped.
+ * A call can fail by one of the crashes of base/guard.h, by a false precondition, or by being
+ * interrupted. Each fragment has consecutive faults for these, indexed by the error code.
  */
 #include "native/emit/emit.h"
 
@@ -17,10 +17,10 @@ void emit_know_pieces(struct emit *e, const char *run) {
   emit_line(e, "%spieces = PIECES(ts);", run);
 }
 
-/* The first fault: of what went wrong in way 1. */
+/* Registers the faults of a fragment, and returns the one for error code 1. */
 static uint32_t faults_of(struct emit *e, const struct ir_piece *piece) {
   char message[200];
-  const char *key = (const char *)piece; /* a place in it for each */
+  const char *key = (const char *)piece; /* key + code is a distinct key per error code */
   uint32_t first = 0;
   for (uint32_t way = 1; way < TS_PIECE_ENDS; way++) {
     const char *sentence = "the model's C code did not return before the search was stopped";
@@ -51,7 +51,8 @@ void emit_piece(struct emit *e, const struct emit_context *in, const struct ir_p
   emit_line(e, "}");
 }
 
-/* What it names counts as written: it is read from the row from here on. */
+/* Variables that the fragment may access count as written, so they are now read from the
+ * row. */
 void emit_c_code(struct emit *e, const struct emit_context *in,
                  const struct ir_effect *effect) {
   const struct ir_piece *piece = effect->piece;

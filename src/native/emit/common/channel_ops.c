@@ -1,8 +1,8 @@
-/* channel_ops.c - operations on channels that are given by number.
+/* channel_ops.c - prints the effects of sends and receives on Promela channels.
  *
- * channels.c finds the channel and prints the condition. What is here writes `row`.
- * Received values are kept in temporaries before the message is taken out, because a row
- * may be changed in place.
+ * channels.c finds the channel and prints the condition; the code printed here writes `row`.
+ * Received values are saved in temporaries before the message is removed, because the row is
+ * changed in place.
  */
 #include "native/emit/emit.h"
 
@@ -11,7 +11,7 @@
 
 /* ---- operations ---- */
 
-/* A message has as many values as the channel has fields. */
+/* Prints the check that a message has as many values as the channel has fields. */
 static void check_fields(struct emit *e, const struct emit_context *in,
                          const struct ir_operation *o, const char *condition) {
   const char *message = o->is_send ? "a message with another number of fields than its channel"
@@ -23,7 +23,8 @@ static const char *text_since(struct emit *e, size_t from) {
   return e->expr.failed ? "0" : arena_text(e->arena, e->expr.at + from, e->expr.length - from);
 }
 
-/* The sent values in temporaries, cut to the fields; `whole` (or NULL): before they are cut. */
+/* Evaluates the sent values into temporaries, truncated to their fields, and returns the names.
+ * Unless `whole` is NULL, it receives the names of the values before truncation. */
 static const char **sent_values(struct emit *e, const struct emit_context *in,
                                 const struct ir_operation *o, const struct ir_channel *c,
                                 const char **whole) {
@@ -57,7 +58,8 @@ static void trace_message(struct emit *e, bool sent, const char *number, const c
   emit_line(e, "}");
 }
 
-/* Columns of messages [m, m + n) move by one cell. */
+/* Moves n messages by one position: from index m to m + 1 if `up`, otherwise from m + 1 to
+ * m. */
 static void shift(struct emit *e, const struct emit_place *p, const char *m, const char *n,
                   bool up) {
   const struct ir_channel *c = p->channel;
@@ -71,8 +73,8 @@ static void shift(struct emit *e, const struct emit_place *p, const char *m, con
   }
 }
 
-/* m: where the message goes, in front of the first greater one. As in Spin's verifier its
- * values count as they were given, not as they are cut. */
+/* For a sorted send, sets the variable `m` to the index of the first greater message. As in
+ * Spin's verifier, the values are compared before truncation. */
 static void sorted_place(struct emit *e, const struct emit_place *p, const char **value,
                          const char *m, const char *number) {
   const struct ir_channel *c = p->channel;
@@ -139,7 +141,7 @@ static void take_out(struct emit *e, const struct emit_place *p, const char *at)
   emit_line(e, "%s = %s;", emit_place_count(text, sizeof text, p, "row"), number);
 }
 
-/* Assigns received values, each in a temporary. */
+/* Assigns the received values, which are in temporaries, to the receive's variables. */
 static void assign(struct emit *e, const struct emit_context *in, const struct ir_operation *o,
                    const char **value, const struct ir_channel *c, uint32_t n) {
   for (uint32_t i = 0; i < n; i++) {
@@ -195,8 +197,8 @@ void emit_give(struct emit *e, const struct emit_context *in, const struct ir_op
   emit_line(e, "run->channel = %s;", p->number);
 }
 
-/* The effects of a rendezvous send: it has none but that dead variables become zero, arrays as
- * a whole (ir/opt/clear.c). They happen when somebody takes the message. */
+/* The only effects of a rendezvous send are resets of dead variables, where an array is reset
+ * as a whole (ir/opt/clear.c). They are applied when another process receives the message. */
 void emit_give_zeroes(struct emit *e, const struct ir_edge *edge) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < edge->n_effects; i++) {
@@ -220,8 +222,8 @@ void emit_give_zeroes(struct emit *e, const struct ir_edge *edge) {
   e->most_zeroes = n > e->most_zeroes ? n : e->most_zeroes;
 }
 
-/* What is known of field i of the message that was given: its range, and whether every
- * rendezvous channel has it. */
+/* The range of field i of a message offered on channel c, or on any rendezvous channel if c is
+ * NULL. *always says whether all those channels have the field. */
 static struct ir_range given_range(const struct emit *e, const struct ir_channel *c, uint32_t i,
                                    bool *always) {
   struct ir_range all = {INT32_MAX, INT32_MIN};

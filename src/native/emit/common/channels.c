@@ -1,11 +1,9 @@
-/* channels.c - channels that are given by number: which one, its cells, and whether an
- * operation on it can be done.
+/* channels.c - Promela channels: lookup by number, cell addresses and executability.
  *
- * A constant number, the usual case, becomes straight code with constant offsets.
- * Otherwise the number is looked up, in a table or (where processes with channels of
- * their own come and go) by a function, and the code is printed for each kind of
- * channel that is laid out alike, with the offset in a variable. Conditions look at
- * `now`.
+ * A constant channel number, which is the usual case, yields code with constant offsets. Any
+ * other number is looked up at run time: in a table, or by a function if processes have local
+ * channels. Channels with the same layout form a *kind*. The code is then printed once per
+ * kind, with the offset in a variable. Conditions read the state emit_context.now.
  */
 #include "native/emit/emit.h"
 
@@ -44,7 +42,7 @@ void emit_find_kinds(struct emit *e) {
   }
 }
 
-/* The component of a global buffered channel: they follow the globals, in order. */
+/* The component of a global channel, or 0 for a rendezvous channel, which has none. */
 static uint32_t component_of(const struct emit *e, const struct ir_channel *c) {
   if (!c->capacity)
     return 0;
@@ -100,7 +98,7 @@ bool emit_search_channel(struct emit *e, const struct emit_context *in, const st
   return e->n_kinds > 1;
 }
 
-/* Tables by the number of a channel. */
+/* The generated tables that are indexed by channel number. */
 static const struct {
   const char *type, *name;
   unsigned helper;
@@ -160,7 +158,7 @@ static void print_own_channels(struct emit *e, const struct ir_process *p) {
   emit_line(e, "  break;");
 }
 
-/* Own channels are numbered after the global ones, by the numbers of their processes. */
+/* Local channels are numbered after the global ones, in the order of their processes. */
 void emit_find_channel(struct emit *e) {
   const struct ir_model *m = e->model;
   print_tables(e);
@@ -246,7 +244,8 @@ uint32_t emit_used_values(const struct ir_operation *o, const struct ir_channel 
 
 /* ---- conditions ---- */
 
-/* Values to match, each as text that may be repeated. */
+/* The C text of each value that a receive must match, or NULL where it matches nothing. The
+ * texts may be evaluated repeatedly. */
 static const char **match_values(struct emit *e, const struct emit_context *in,
                                  const struct ir_operation *o, uint32_t n) {
   const char **value = ARENA_ARRAY(e->arena, n + (size_t)1, const char *);
@@ -274,6 +273,7 @@ static void put_matches(const struct emit_context *in, struct text *out,
                   value[i]);
 }
 
+/* A random receive (??) searches the queue; any other tests only the first message. */
 static void can_receive(struct emit *e, const struct emit_context *in,
                         const struct ir_operation *o, const struct emit_place *p, char at[24]) {
   uint32_t n = emit_used_values(o, p->channel);

@@ -1,8 +1,7 @@
-/* checks.c - what is printed around expressions: temporaries, checks that can fail, and
- * cells of the state vector.
+/* checks.c - prints temporaries, run-time checks and accesses to the state vector.
  *
- * What a failed check does depends on where it is printed: see emit_escape(). Which row a cell
- * is read from depends on whether the event has written its variable already.
+ * What a failed check does depends on its context; see emit_escape(). The vector that a cell is
+ * read from depends on whether the event has already written its variable.
  */
 #include "native/emit/emit.h"
 

@@ -1,8 +1,8 @@
-/* effect.c - the effects of an edge, one after the other.
+/* effect.c - prints the effects of an edge, in order.
  *
- * Assignments are in write.c. The others, which only models with instances have, are
- * here: assertions, which let the step go on; prints, whose output only the trace has; the
- * making of a process; and its priority.
+ * Assignments are in write.c. This file has the effects that only models with instances have:
+ * assertions, after which the step continues; prints, which write only to the trace; `run`; and
+ * setting a priority.
  */
 #include "native/emit/emit.h"
 
@@ -21,9 +21,9 @@ static void assertion(struct emit *e, const struct emit_context *in,
   emit_statement(e, "if (!", from, tail);
 }
 
-/* Evaluates argument i of a print into a variable, whose name is returned. A model error is a
- * fault of the step, which goes on as it does in Spin, and sets the argument's bit in the
- * variable `unknownL<print>`. */
+/* Evaluates argument i of a print into a variable, whose name is returned. A model error
+ * becomes a fault of the step, which continues as it does in Spin, and sets the argument's bit
+ * in the variable `unknownL<print>`. */
 static const char *checked_argument(struct emit *e, const struct emit_context *in,
                                     const struct ir_effect *effect, uint32_t i,
                                     uint32_t print) {
@@ -79,8 +79,8 @@ static void print(struct emit *e, const struct emit_context *in,
   emit_line(e, "}");
 }
 
-/* A value that is dropped. Its faults are numbered from LATE_FAULTS on, after all others, which
- * trails of earlier releases name by number. */
+/* Evaluates a value and discards it. Its faults are numbered from LATE_FAULTS on, after all
+ * others, because trails of earlier releases refer to the others by number. */
 static void discard(struct emit *e, const struct emit_context *in,
                     const struct ir_effect *effect) {
   const struct emit_faults faults = e->faults;
@@ -111,7 +111,7 @@ static void set_priority(struct emit *e, const struct emit_context *in,
   emit_line(e, "}");
 }
 
-/* The arguments are worked out first, then the place is taken. */
+/* Evaluates the arguments, and then creates the process in the next free slot. */
 static void run(struct emit *e, const struct emit_context *in, const struct ir_effect *effect) {
   const struct ir_process *p = effect->process;
   const char *limit = e->model->slots_limit;
@@ -120,7 +120,7 @@ static void run(struct emit *e, const struct emit_context *in, const struct ir_e
   e->faults.at[fault].is_limit = limit != NULL;
   uint32_t label = e->labels++;
   char number[24], arguments[24];
-  if (p->n_seats == 0) { /* nobody ever gets here (ir/layout/process_slots.c) */
+  if (p->n_seats == 0) { /* this `run` is unreachable (ir/layout/process_slots.c) */
     emit_check(e, in, fault, "1");
     return;
   }
@@ -141,7 +141,7 @@ static void run(struct emit *e, const struct emit_context *in, const struct ir_e
     emit_check(e, in, e->shape->no_place - 1, "%s >= SLOTS", number);
   e->helpers |= EMIT_SEATS;
   emit_check(e, in, fault, "!can_seat(%s, %uu)", number, p->index + 1);
-  if (p->n_own_channels) { /* their numbers have one byte */
+  if (p->n_own_channels) { /* channel numbers must fit in one byte */
     fault = emit_fault(e, &effect->process, EMIT_FAULT, effect->span, "too many channels");
     emit_check(e, in, fault, "own_channels(row, %s) + %uu > %uu", number, p->n_own_channels,
                IR_MAX_CHANNELS + 1);

@@ -1,19 +1,19 @@
-/* expr.c - expressions of the model as expressions of C.
+/* expr.c - translates expressions of the model to C.
  *
- * Values are int32_t. Arithmetic that may leave 32 bits by its types' ranges is
- * done unsigned, because overflow must wrap; all other is printed plainly. What
- * the ranges decide becomes a constant. Checks that can fail become statements in front of the
- * expression, in the order of evaluation; where the right side of a lazy operator has any, they
- * are inside an `if` on the left side. An expression that grows deep goes into a temporary,
- * so that no compiler has to nest hundreds of brackets. The kinds that only models with
- * instances have are printed by `special`, which comes back here for their operands.
+ * Values are int32_t. Overflow must wrap, so arithmetic whose range may exceed 32 bits is
+ * unsigned. An expression with only one possible value becomes a constant. Checks become
+ * statements before the expression, in evaluation order. If the right operand of a
+ * short-circuit operator has checks, they go inside an `if` on the left operand. The lower*()
+ * functions return the nesting depth of their text, and deep text goes into a temporary, so
+ * that no compiler has to nest hundreds of parentheses. The kinds that only models with
+ * instances have are printed by emit.special, which calls back for their operands.
  */
 #include "native/emit/emit.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#define HEIGHT_MOST 24 /* operators above each other in one C expression */
+#define HEIGHT_MOST 24 /* nesting depth of operators in one C expression */
 
 static uint32_t lower(struct emit *, const struct emit_context *, const struct ir_expr *,
                       bool bare);
@@ -53,7 +53,7 @@ static void failing(struct emit *e, const struct emit_context *in, const struct 
 
 /* ---- references ---- */
 
-/* Whether an index is out of range never, always, or has to be checked. */
+/* Appends an array index, with a bounds check unless its range is within the array. */
 static uint32_t lower_index(struct emit *e, const struct emit_context *in,
                             const struct ir_expr *x) {
   struct ir_range r = ir_range(x->a);
@@ -88,7 +88,7 @@ void emit_index(struct emit *e, const struct emit_context *in,
   lower_index(e, in, reference);
 }
 
-/* Own variables of models with instances are offsets in a frame. */
+/* Appends a variable's offset. In models with instances, locals are relative to a frame. */
 static void frame_name(struct emit *e, const struct emit_context *in,
                        const struct ir_variable *v) {
   if (e->by_offset) {
@@ -116,7 +116,7 @@ static uint32_t lower_variable(struct emit *e, const struct emit_context *in,
     return 1 + height;
   }
   bool is_signed = v->type->is_signed;
-  struct emit_context own = *in; /* an index is the business of the one who evaluates */
+  struct emit_context own = *in; /* the index uses the frame of the evaluating process */
   own.frame = EMIT_OWN_FRAME;
   emit_cell(&e->expr, emit_base(e, in, v->first_slot), bytes, is_signed);
   frame_name(e, in, v);
@@ -216,7 +216,7 @@ static const char *sign_of(enum ir_expr_kind kind) {
   return sign[kind];
 }
 
-/* The right operand of a division or shift, checked. */
+/* Appends the right operand of a division or shift, with a check if it needs one. */
 static uint32_t lower_checked(struct emit *e, const struct emit_context *in,
                               const struct ir_expr *x) {
   struct ir_range r = ir_range(x->b);
@@ -242,7 +242,7 @@ static uint32_t lower_checked(struct emit *e, const struct emit_context *in,
   return 0;
 }
 
-/* The smallest number divided by -1 traps on common machines. */
+/* INT32_MIN / -1 traps on common machines. */
 static bool may_trap(const struct ir_expr *x) {
   struct ir_range b = ir_range(x->b);
   return ir_range(x->a).low == INT32_MIN && b.low <= -1 && b.high >= -1;
@@ -284,14 +284,14 @@ static uint32_t lower_arithmetic(struct emit *e, const struct emit_context *in,
   return 1 + height;
 }
 
-/* ---- lazy operators ---- */
+/* ---- short-circuit operators ---- */
 
-/* What the branches of a condition need was printed as statements; it must happen
- * only where the branch is taken. So: int32_t t; if (a) { … t = b; } else { … t = c; } */
+/* Text positions for a ? b : c. If b or c printed statements, those must run only in their
+ * branch, so branch() prints: int32_t t; if (a) { … t = b; } else { … t = c; } */
 struct branches {
-  size_t a, b, b_end, c, c_end; /* in expr; a ends where b begins or before */
+  size_t a, b, b_end, c, c_end; /* positions in `expr` */
   size_t a_end;
-  size_t for_b, for_c; /* in out */
+  size_t for_b, for_c; /* where the statements of b and c start in `out` */
 };
 
 static const char *piece(struct emit *e, const struct text *t, size_t from, size_t to) {
@@ -348,7 +348,8 @@ static uint32_t lower_lazy(struct emit *e, const struct emit_context *in,
   size_t start = at.a;
   at.a = operand;
   height = branch(e, &at);
-  if (start != operand && !e->expr.failed) { /* the "!" of imply has gone into the branches */
+  /* drop the "!" of imply: the branches do without */
+  if (start != operand && !e->expr.failed) {
     memmove(e->expr.at + start, e->expr.at + operand, e->expr.length - operand + 1);
     e->expr.length -= operand - start;
   }
@@ -474,7 +475,7 @@ void emit_truth(struct emit *e, const struct emit_context *in, const struct ir_e
   lower_truth(e, in, x, bare);
 }
 
-/* Tried, and taken back: only then is known that no check belongs to it. */
+/* Prints the guard and discards the text, since only printing shows whether it has checks. */
 enum emit_decided emit_decide(struct emit *e, const struct emit_context *in,
                               const struct ir_expr *x) {
   if (!x)

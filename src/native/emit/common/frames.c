@@ -1,7 +1,7 @@
-/* frames.c - models with instances: who lives where.
+/* frames.c - prints the tables and functions that locate processes in a state.
  *
- * Process numbers are found by tables (where slot n begins and ends) and, where more
- * than one template may sit in a slot, by its tag.
+ * Process n occupies process slot n, and tables give the start and end of each slot. If a slot
+ * can hold instances of several templates, a tag in its first byte says which one it holds.
  */
 #include "native/emit/emit.h"
 
@@ -13,6 +13,7 @@
 
 /* ---- the head ---- */
 
+/* True if there are hidden globals. Unless `out` is NULL, also prints code that zeroes them. */
 static bool has_hidden(const struct ir_model *m, struct text *out) {
   bool any = false;
   for (uint32_t i = 0; i < m->n_globals; i++) {
@@ -81,13 +82,13 @@ static uint32_t slot_end(const struct ir_slot *s) {
   return s->offset + s->bytes;
 }
 
-/* The template that sits there, plus one; 0: see the tag. */
+/* The index of the slot's only template plus one, or 0 if the tag decides. */
 static uint32_t slot_template(const struct ir_slot *s) {
   return s->n_seats == 1 ? s->seat[0].process->index + 1 : 0;
 }
 
-/* What the vector gets shorter by, when the youngest process goes: up to the end of the
- * slot before, whose alignment is free. */
+/* Prints the table of how much the vector shrinks when the process in a slot ends. This
+ * includes the padding after the previous slot. */
 static void print_bytes(struct emit *e) {
   const struct ir_model *m = e->model;
   text_puts(&e->tables, "static const uint32_t slot_bytes[] = {");
@@ -118,6 +119,7 @@ static void print_first_of(struct emit *e) {
   emit_line(e, "  return -1;\n}");
 }
 
+/* Prints can_seat(), which tests whether a slot can hold an instance of a template. */
 static void print_can_seat(struct emit *e) {
   const struct ir_model *m = e->model;
   emit_line(e, "\nstatic int32_t can_seat(uint32_t number, uint32_t template) {");
@@ -140,7 +142,6 @@ static void print_can_seat(struct emit *e) {
   emit_line(e, "  return 0;\n}");
 }
 
-/* `format` is the text for a process at a location; the location is `l` there. */
 void emit_locations(struct emit *e, const char *base) {
   const struct ir_model *m = e->model;
   emit_line(e, "switch (template_of(%s, (int32_t)i)) {", base);
@@ -158,6 +159,7 @@ void emit_locations(struct emit *e, const char *base) {
   emit_line(e, "default:\n    break;\n  }");
 }
 
+/* Prints place_of(), which returns a process's location plus one, or 0 if it does not exist. */
 static void print_place_of(struct emit *e) {
   emit_line(e, "\nstatic int32_t place_of(const uint8_t *s, int32_t i) {");
   emit_line(e, "  int32_t l = -1;");
@@ -172,7 +174,6 @@ static void mark_progress(const struct ir_process *p, bool *flag) {
     flag[l] = (p->location[l].flags & IR_PROGRESS) != 0;
 }
 
-/* A table of a flag per template and location: 1 where `mark` sets it. */
 void emit_flags(struct emit *e, const char *name,
                 void (*mark)(const struct ir_process *, bool *flag)) {
   const struct ir_model *m = e->model;
@@ -197,8 +198,8 @@ static void mark_accepting(const struct ir_process *p, bool *flag) {
     flag[l] = (p->location[l].flags & IR_ACCEPTING) != 0;
 }
 
-/* A function that is `found` if some process is at a place with a flag, and else the opposite.
- */
+/* Prints a function that returns `found` if some process is at a location that is flagged in
+ * `table`, and otherwise !found. */
 static void print_labelled(struct emit *e, const char *name, const char *table, int found) {
   emit_line(e, "\nstatic int32_t %s(const uint8_t *s) {", name);
   emit_line(e, "  int32_t i;");

@@ -1,6 +1,6 @@
-/* mentions.c - whether a model has an expression of a kind anywhere.
+/* mentions.c - tests whether a model contains an expression of a given kind.
  *
- * Only what a model uses is printed: tables and functions for some expressions are long.
+ * Some kinds need long tables and functions, which are printed only if the model uses them.
  */
 #include "native/emit/emit.h"
 

@@ -1,9 +1,8 @@
-/* process_expr.c - expressions that only models with instances have.
+/* process_expr.c - prints the expressions that only models with instances have.
  *
- * What concerns other processes goes through small functions that frames.c prints
- * once per model (where process n lives, which template it is of); they look at the row
- * that is being made as soon as there is one, since a process may have been made or
- * have moved a moment ago.
+ * References to other processes use the tables and functions that frames.c prints once per
+ * model. Within effects they read the new row instead of the old state, because the same step
+ * may have created or moved a process.
  */
 #include "native/emit/emit.h"
 
@@ -27,7 +26,8 @@ static void check_range(struct emit *e, const struct emit_context *in,
 
 /* ---- other processes ---- */
 
-/* A process number: that of x->a, or of the first live instance (-1: none). */
+/* Evaluates a process number into a temporary: x->a if given, else the first live instance of
+ * the template, or -1 if there is none. */
 static void process_number(struct emit *e, const struct emit_context *in,
                            const struct ir_expr *x, char *name, size_t size) {
   if (x->a) {
@@ -39,7 +39,7 @@ static void process_number(struct emit *e, const struct emit_context *in,
   emit_line(e, "int32_t %s = first_of(%s, %uu);", name, in->now, x->process->index + 1);
 }
 
-/* The same, of a live instance; if there is none, a model error. */
+/* Like process_number(), but raises a model error unless that is a live instance. */
 static void living_number(struct emit *e, const struct emit_context *in,
                           const struct ir_expr *x, char number[24]) {
   char message[120];
@@ -106,7 +106,8 @@ static void priority(struct emit *e, const struct emit_context *in, const struct
 
 /* ---- channels ---- */
 
-/* Whether a rival lives and has claimed the channel, whose number is in `number`. */
+/* Prints the check that fails if the claimant is another live process and has claimed the
+ * channel whose number is in the variable `number`. */
 static void check_rival(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
                         const struct ir_rival *rival, const char *number) {
   const struct ir_exclusive_claim *claim = rival->claim;
@@ -144,7 +145,7 @@ void emit_exclusive(struct emit *e, const struct emit_context *in, const struct 
     check_rival(e, in, x, &x->exclusion->rival[i], number);
 }
 
-/* Messages in the channel, or free places. */
+/* The number of messages in a channel, or for IR_FREE_SPACE how many more it can hold. */
 static void length(struct emit *e, const struct emit_context *in, const struct ir_expr *x) {
   emit_exclusive(e, in, x->a);
   struct emit_place place;
@@ -186,8 +187,8 @@ static void length(struct emit *e, const struct emit_context *in, const struct i
   text_puts(&e->expr, result);
 }
 
-/* Whether a step could be done may be asked of a rendezvous channel, too; what its messages
- * are may not. */
+/* Polling a rendezvous channel is a model error. Merely testing whether an operation on it is
+ * executable is not. */
 static void poll_rendezvous(struct emit *e, const struct emit_context *in,
                             const struct ir_operation *o) {
   if (o->keep)
@@ -281,7 +282,7 @@ uint32_t emit_special(struct emit *e, const struct emit_context *in, const struc
     check_range(e, in, x);
     return 2;
   case IR_MATCH:
-  case IR_EXCLUSIVE: /* asked where the channel is used */
+  case IR_EXCLUSIVE: /* checked by emit_exclusive() where the channel is used */
     emit_operand(e, in, x->a);
     return 1;
   case IR_SELF:

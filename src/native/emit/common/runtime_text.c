@@ -1,8 +1,8 @@
-/* runtime_text.c - text that is part of this program and is printed into every model.
+/* runtime_text.c - copies the run-time support into a model's C text.
  *
- * It is kept in files of its own (*.inc), as C. A line of "//@" and names begins a part that is
- * printed only if the model uses one of them; "//@" alone ends it. So nothing is printed
- * that is not called.
+ * The support code is kept as C in the .inc files. A line with "//@" and some names begins a
+ * section that is printed only if the model uses one of those names, and "//@" alone ends it.
+ * The text therefore has no unused functions.
  */
 #include "native/emit/emit.h"
 
@@ -33,7 +33,7 @@ static const struct {
     {"RECEIVER_FAILED", EMIT_RECEIVER_FAILED},
 };
 
-/* Whether one of the names on the line is used; a line without any: yes. */
+/* True if one of the names on the line is used, or if the line has no names. */
 static bool is_used(const char *line, const char *end, unsigned used) {
   bool any = false;
   for (size_t i = 0; i < sizeof names / sizeof *names; i++) {

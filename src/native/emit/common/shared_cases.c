@@ -1,16 +1,15 @@
-/* shared_cases.c - locations whose code differs in numbers only share it.
+/* shared_cases.c - lets locations share a case if their code differs only in numbers.
  *
- * Macros that are used often make processes of thousands of locations that do the same from
- * another place: their steps differ in the numbers of actions, targets and faults. The code of
- * each location is taken out of the text as soon as it is printed, and taken apart into a
- * pattern and the numbers in it. Locations of one pattern become one case, which reads what
- * differs from a row of numbers. The text and its machine code get ten times as small, where
- * this pays; in small processes it would only cost a few instructions per step, so they are
- * left alone.
+ * Heavy use of macros yields processes with thousands of locations whose steps differ only in
+ * the numbers of actions, targets and faults. The code of each location is removed from the
+ * output as soon as it is printed, and is split into a pattern and a list of numbers. Locations
+ * with the same pattern become one case, which reads the numbers that differ from a row of a
+ * table. This makes the text and its machine code ten times smaller. It costs a few
+ * instructions per step, so small processes are left alone.
  *
- * A number in C may be replaced by an element of an array of the same type wherever an
- * expression may be, and in a step it is nowhere else: no case, no size of an array. What is
- * printed with a label of its own is named so that it is known here: letters, L, a number.
+ * A numeric literal can be replaced by an array element of the same type unless C requires a
+ * constant, and the code of a step has no case labels or array sizes. Generated labels must
+ * have the form lowercase letters, L, number, so that they are recognised here.
  */
 #include "native/emit/common/shared_cases.h"
 
@@ -18,20 +17,20 @@
 #include <string.h>
 #include <xxhash.h>
 
-#define FOLD_EDGES 1000u /* from which on it pays */
-#define FOLD_LOOK  64u   /* columns that a column is compared with */
+#define FOLD_EDGES 1000u /* templates with fewer edges are not folded */
+#define FOLD_LOOK  64u   /* how many earlier columns are searched for an equal one */
 
-/* What is in place of a number, or before the digits of a label counted from the first. */
+/* Bytes in a pattern that stand for a number, or precede the relative number of a label. */
 enum { MARK_SIGNED = 1, MARK_UNSIGNED, MARK_LABEL };
 
 struct pattern {
   uint64_t hash;
-  uint32_t text, length; /* in `texts` */
+  uint32_t text, length; /* offset and length in `texts` */
   uint32_t n_numbers, first_label;
-  uint32_t first, last; /* its locations, a list of places */
+  uint32_t first, last; /* its linked list in `sites` */
 };
 
-struct place { /* a location */
+struct place { /* a location with its pattern's numbers, which start at index `numbers` */
   uint32_t location, numbers, next;
 };
 
@@ -55,7 +54,7 @@ struct emit_fold {
     struct place *at;
     uint32_t n, capacity;
   } places;
-  uint32_t *table, size; /* from hashes to patterns; a power of two */
+  uint32_t *table, size; /* hash table of pattern indices + 1; the size is a power of two */
 };
 
 struct emit_fold *emit_fold_open(struct emit *e, const struct ir_process *p, const char *name) {
@@ -76,7 +75,7 @@ void emit_fold_switch(struct emit *e, const struct emit_fold *f, const char *loc
   emit_line(e, "switch (numbers[0]) {");
 }
 
-/* ---- taking apart ---- */
+/* ---- splitting code into a pattern and numbers ---- */
 
 static bool is_digit(char c) {
   return c >= '0' && c <= '9';
@@ -106,7 +105,7 @@ static uint64_t read_digits(const char *text, size_t length) {
   return value;
 }
 
-/* A number of 32 bits becomes a mark; one of another form stays. */
+/* Replaces a 32-bit decimal literal by a mark. Other literals stay in the pattern. */
 static void put_number(struct emit_fold *f, const char *text, size_t length) {
   bool is_unsigned = text[length - 1] == 'u';
   size_t digits = 0;
@@ -121,7 +120,7 @@ static void put_number(struct emit_fold *f, const char *text, size_t length) {
   *ARENA_PUSH(f->arena, &f->numbers) = (uint32_t)value;
 }
 
-/* Small letters, L, digits: a label, and its number counts from the first one. */
+/* Copies a word. If it is a label, its number is made relative to `label`. */
 static void put_word(struct emit_fold *f, const char *text, size_t length, uint32_t label) {
   size_t stem = 0;
   while (stem < length && is_small(text[stem]))
@@ -140,7 +139,7 @@ static void put_word(struct emit_fold *f, const char *text, size_t length, uint3
   put(f, digits, (size_t)snprintf(digits, sizeof digits, "%u", (uint32_t)number));
 }
 
-/* Comments and the room at the beginning of lines are left out. */
+/* Skips comments, spaces and newlines. */
 static const char *skip_blank(const char *at, const char *end) {
   for (;;) {
     const char *close = at + 2 < end && memcmp(at, "/*", 2) == 0 ? strstr(at, "*/") : NULL;
@@ -169,7 +168,7 @@ static void take_apart(struct emit_fold *f, const char *at, const char *end, uin
 
 /* ---- locations ---- */
 
-/* The place in the table of the pattern, which is the last one, or of one like it. */
+/* The hash table entry of an equal pattern, or else the empty entry where p belongs. */
 static uint32_t *find(const struct emit_fold *f, const struct pattern *p) {
   uint32_t i = (uint32_t)p->hash & (f->size - 1);
   for (; f->table[i] != 0; i = (i + 1) & (f->size - 1)) {
@@ -211,12 +210,14 @@ void emit_fold_case(struct emit *e, struct emit_fold *f, uint32_t location, size
 
 /* ---- printing ---- */
 
-/* What becomes of the numbers of a pattern: equal in all its places, or a column of its row. */
+/* Maps the numbers of a pattern to table columns. A number that is the same at all sites needs
+ * none. */
 struct columns {
-  uint32_t *of, n;  /* by number: its column from 1 on, or 0 */
-  uint32_t *number; /* by column: the first of its numbers */
+  uint32_t *of, n;  /* by number: its column, counted from 1, or 0 */
+  uint32_t *number; /* by column: the first number that uses it */
 };
 
+/* True if numbers a and b are equal at each site of the pattern. */
 static bool are_equal(const struct emit_fold *f, const struct pattern *p, uint32_t a,
                       uint32_t b) {
   for (uint32_t i = p->first; i != TS_NONE; i = f->places.at[i].next) {
@@ -274,7 +275,8 @@ static void print_pattern(struct text *out, const struct emit_fold *f, const str
   }
 }
 
-/* The rows of its places follow each other. */
+/* Prints a table row for each site of a pattern, starting at index n, and records these indices
+ * in row[]. Returns the next free index. */
 static uint32_t print_rows(struct text *out, const struct emit_fold *f, uint32_t pattern,
                            const struct columns *c, uint32_t *row, uint32_t n) {
   for (uint32_t i = f->patterns.at[pattern].first; i != TS_NONE; i = f->places.at[i].next) {

@@ -1,9 +1,8 @@
-/* tables.c - what the generated code refers to by number.
+/* tables.c - numbers the faults, truncations and constant arrays that the code refers to.
  *
- * Model errors and notes of cut values are numbered once per place in the model,
- * however often the code there is printed (a receiver's effects appear in each
- * of its handshakes); constant arrays become tables when first used, because a
- * table that nobody reads would be a warning.
+ * A fault or truncation gets one number per construct of the model, however often its code is
+ * printed (a receiver's effects appear in each of its handshakes). A constant array becomes a
+ * table on first use, because an unused table would raise a warning.
  */
 #include "native/emit/emit.h"
 
@@ -32,7 +31,7 @@ static void grow_map(struct emit *e) {
     }
 }
 
-/* The number under which `key` is known for this use; `next` if it is new. */
+/* The number of (key, use). If the pair is new, it gets the number `next`. */
 static uint32_t number_of(struct emit *e, const void *key, enum emit_use use, uint32_t next) {
   if (e->map.n * 2 >= e->map.capacity)
     grow_map(e);

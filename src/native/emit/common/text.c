@@ -1,9 +1,9 @@
 /* text.c - lines, statements and names of the generated text.
  *
- * Offsets get readable names: g_x for a global, p3_x for a local of process 3, p3
- * for its location, c1_0 for the first field of channel 1. A name that is long or
- * no identifier in C is cut and gets its number in front, so that names stay
- * different and the text stays linear in the model.
+ * Offsets get readable names: g_x for a global, p3_x for a local of process 3, p3 for its
+ * location, and c1_0 for the first field of channel 1. A name that is long or is not a C
+ * identifier is shortened and prefixed with the variable's number. This keeps names distinct,
+ * and the size of the text linear in that of the model.
  */
 #include "native/emit/emit.h"
 
@@ -30,7 +30,7 @@ void emit_line(struct emit *e, const char *format, ...) {
   text_puts(e->out, "\n");
 }
 
-/* Turns the last bytes, from `middle` on, into the first ones after `at`. */
+/* Moves the bytes from `middle` to the end of the text to position `at`. */
 static void rotate(struct text *t, size_t at, size_t middle) {
   char piece[256];
   size_t n = t->length - middle;
@@ -56,6 +56,7 @@ static bool is_part_of_name(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
 }
 
+/* True if `word` occurs after position `at` as an identifier, other than after "->". */
 static bool is_mentioned(const struct text *t, size_t at, const char *word) {
   size_t n = strlen(word);
   for (const char *p = t->at + at; (p = strstr(p, word)) != NULL; p += n)
@@ -134,7 +135,7 @@ void emit_count_name(struct text *t, const struct ir_channel *c) {
 
 /* ---- comments ---- */
 
-/* Text of the model inside a comment: nothing in it may end the comment. */
+/* Appends model text to a comment, blanking any character that could end or break it. */
 static void add_quoted(struct text *t, const char *quoted) {
   for (uint32_t i = 0; quoted[i] && i < COMMENT_MOST; i++) {
     char c = quoted[i];

@@ -1,8 +1,9 @@
-/* trace.c - what a trace of the model does at each send and receive that it is about.
+/* trace.c - prints the automaton of a Promela `trace` or `notrace` declaration.
  *
- * The function observe() is called with the message, where it is sent or taken out: the trace
- * moves by the one edge that the message fits. None, or for a trace that must not be followed
- * the end of it, is a fault of the event like a failed assertion; two are a model error.
+ * The generated function observe() is called for each message that is sent or received, and
+ * takes the one edge that matches it. A trace is violated if no edge matches, and a notrace if
+ * it reaches its end. The event then has a fault like a failed assertion. Two matching edges
+ * are a model error.
  */
 #include "native/emit/emit.h"
 
@@ -71,6 +72,7 @@ static void print_edge(struct emit *e, const struct emit_context *in,
   }
 }
 
+/* Prints the early return for channels and operations that the trace does not observe. */
 static void print_scope(struct emit *e) {
   const struct ir_trace *t = e->model->trace;
   emit_line(e, "static const uint8_t watched[] = {0");
@@ -83,7 +85,7 @@ static void print_scope(struct emit *e) {
       t->n_channels);
 }
 
-/* What becomes of the trace. */
+/* Prints the move to the matching edge's target, or the fault. */
 static void print_move(struct emit *e, const struct emit_context *in) {
   const struct ir_trace *t = e->model->trace;
   const uint32_t fault = emit_fault(e, t, EMIT_FAULT, t->span, t->message);

@@ -1,10 +1,10 @@
-/* write.c - what an event writes: moves, assignments, messages.
+/* write.c - prints what an event writes: control locations, variables and DVE messages.
  *
- * A row begins as a copy of the old state, and only what changes is written over
- * it. Variables that the event has not written yet are read from the old state,
- * which depends on no copy. In a synchronous system each edge works on a copy of
- * its own (it must not see the others' effects) and writes the common row as
- * well; `mark` remembers which process has written which byte of the globals.
+ * A row begins as a copy of the old state, and only the changes are written over it. Variables
+ * that the event has not written yet are read from the old state, so those reads need not wait
+ * for the copy. In a synchronous system, an edge must not see the effects of the others, so it
+ * works on its own copy and also writes the common row. The generated array `mark` records
+ * which process has written which byte of the globals.
  */
 #include "native/emit/emit.h"
 
@@ -23,7 +23,7 @@ static bool within(struct ir_range inner, struct ir_range outer) {
   return inner.low >= outer.low && inner.high <= outer.high;
 }
 
-/* ---- cutting ---- */
+/* ---- truncation ---- */
 
 static void note_cut(struct emit *e, struct pending *value, const struct ir_type *type,
                      const void *key, struct span span) {
@@ -36,7 +36,7 @@ static void note_cut(struct emit *e, struct pending *value, const struct ir_type
   e->helpers |= EMIT_CUT;
 }
 
-/* The cut value takes the place of the value in `expr`. */
+/* Replaces the value in `expr` by its truncation to the type. */
 static void cut_value(struct emit *e, struct pending *value, const struct ir_type *type) {
   char head[48], tail[32] = ")";
   uint32_t bits = type->bits;
@@ -57,7 +57,7 @@ static void cut_value(struct emit *e, struct pending *value, const struct ir_typ
   text_puts(&e->expr, tail);
 }
 
-/* Makes a pending value fit a type. */
+/* Truncates a pending value to a type, unless its range already fits. */
 static void fit(struct emit *e, struct pending *value, const struct ir_type *type,
                 const void *key, struct span span) {
   struct ir_range r = ir_type_range(type);
@@ -71,6 +71,7 @@ static void fit(struct emit *e, struct pending *value, const struct ir_type *typ
 
 /* ---- storing ---- */
 
+/* Prints an assignment to v. In `expr`, the value starts at `from` and the index at `index`. */
 static void store_cell(struct emit *e, const struct emit_context *in,
                        const struct ir_variable *v, size_t index, size_t from) {
   const char *frame = in->target_frame;
@@ -91,7 +92,7 @@ static void store_cell(struct emit *e, const struct emit_context *in,
     emit_line(e, "%s = %.*s;", t->at, (int)(index - from), e->expr.at + from);
 }
 
-/* Two processes of a common step must not write one element. */
+/* Prints the check that no two processes of a synchronous step write the same element. */
 static void check_conflict(struct emit *e, const struct emit_context *in,
                            const struct ir_expr *target, size_t index) {
   const struct ir_variable *v = target->variable;
@@ -106,7 +107,7 @@ static void check_conflict(struct emit *e, const struct emit_context *in,
   emit_line(e, "%s = %u;", place, in->mover);
 }
 
-/* target = the pending value. */
+/* Prints the assignment of the pending value to `target`, and removes it from `expr`. */
 static void store(struct emit *e, const struct emit_context *in, const struct ir_expr *target,
                   struct pending value, struct span span) {
   char frame[24];
@@ -158,7 +159,7 @@ void emit_assign(struct emit *e, const struct emit_context *in,
   store(e, in, effect->target, value, effect->span);
 }
 
-/* ---- moves ---- */
+/* ---- control locations ---- */
 
 static void store_location(struct emit *e, const char *base, const struct ir_process *p,
                            uint32_t to) {
@@ -182,8 +183,9 @@ void emit_move(struct emit *e, const struct emit_context *in, const struct ir_pr
 
 /* ---- messages ---- */
 
-/* Sent values, each cut to its field's type, as pending values one after the
- * other; all but a single one in temporaries, because assignments follow. */
+/* Appends the sent values to `expr`, each truncated to its field's type. If there are several,
+ * they go into temporaries, because the assignments that follow could change them. An extra
+ * last element marks the end. */
 static struct pending *sent_values(struct emit *e, const struct emit_context *in,
                                    const struct ir_edge *sender) {
   const struct ir_channel *c = sender->channel;
@@ -200,8 +202,8 @@ static struct pending *sent_values(struct emit *e, const struct emit_context *in
   return value;
 }
 
-/* Stores pending values i to n-1; the last is stored first in `expr`'s order, so each
- * is printed anew at the end. */
+/* Assigns n pending values to the receiver's targets. store() consumes the value at the end of
+ * `expr`, so each one is copied there first. */
 static void store_values(struct emit *e, const struct emit_context *in,
                          const struct ir_edge *receiver, const struct pending *value,
                          uint32_t n) {
@@ -236,7 +238,7 @@ static void put_count(struct emit *e, const struct emit_context *in,
   text_puts(&e->expr, emit_cell_end(c->count_bytes, false));
 }
 
-/* count = the expression from `from` on. */
+/* Prints the assignment of the expression at `from` to the channel's message count. */
 static void store_count(struct emit *e, const struct emit_context *in,
                         const struct ir_channel *c, size_t from) {
   char head[64];
@@ -287,7 +289,7 @@ static void send_message(struct emit *e, const struct emit_context *in,
   emit_drop(e, from);
 }
 
-/* All messages move up by one; the last cell becomes zero. */
+/* Shifts one field of all messages towards the head of the queue, and zeroes the last cell. */
 static void shift_column(struct emit *e, const struct emit_context *in,
                          const struct ir_channel *c, uint32_t field) {
   uint32_t bytes = ir_type_bytes(c->field[field]);

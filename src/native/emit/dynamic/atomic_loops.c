@@ -1,7 +1,6 @@
-/* atomic_loops.c - edges that may close a cycle of steps that are not stored.
+/* atomic_loops.c - finds the edges that may close a cycle of unstored states.
  *
- * Only where such an edge is taken, the code has to look whether the sequence has been here
- * before.
+ * The generated code has to check for a repeated state only after such an edge.
  */
 #include "native/emit/dynamic/step.h"
 
@@ -13,13 +12,14 @@ bool emit_is_held(const struct ir_process *p, const struct ir_edge *e) {
 struct cycles {
   const struct ir_process *p;
   const struct ir_edge **sorted;
-  uint32_t *first; /* by location, into sorted */
+  uint32_t *first; /* by location: its first edge in `sorted` */
+  /* By location: 0 unvisited, 1 on the stack, 2 finished. */
   uint8_t *color;
-  bool *cycle; /* by edge, in the order of the text */
+  bool *cycle; /* indexed like p->edge */
   uint32_t *stack, *next;
 };
 
-/* Depth first: an edge to a location on the way there closes a cycle. */
+/* Depth-first search over held edges. An edge to a location on the stack closes a cycle. */
 static void visit(struct cycles *c, uint32_t root) {
   uint32_t n = 0;
   c->stack[n++] = root;

@@ -1,7 +1,7 @@
-/* determinism.c - the check that a deterministic process never has a choice.
+/* determinism.c - prints the check that a D_proctype never has a choice.
  *
- * `options` counts the executable edges of the current location, including those whose events
- * the caller skips.
+ * The generated variable `options` counts the executable edges of the current location,
+ * including those whose events the caller skips.
  */
 #include "native/emit/dynamic/step.h"
 

@@ -1,4 +1,4 @@
-/* instances.c - the functions of a model with instances, in their order. */
+/* instances.c - prints the functions of a model with instances, in the required order. */
 #include "native/emit/emit.h"
 
 static void number_statements(struct emit *e) {
@@ -27,7 +27,7 @@ void emit_instances(struct emit *e) {
   emit_first(e);
 }
 
-/* Conditions of a receive may see where the sender is. */
+/* True if the conditions of a receive may read the sender's location. */
 static bool is_watched(const struct ir_model *m) {
   return emit_in_model(m, IR_LOCATED) || emit_in_model(m, IR_PLACE) ||
          emit_in_model(m, IR_ENABLED) || emit_in_model(m, IR_NONPROGRESS) ||

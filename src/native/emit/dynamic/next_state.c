@@ -1,20 +1,19 @@
-/* next_state.c - models with instances: the events of a state, and its being an end.
+/* next_state.c - prints successors() and ends() for a model with instances.
  *
- * The order of events is that of process numbers, from the highest down; where the
- * number of processes varies, the code falls through from the case of the youngest one.
- * Where no event is executable and the model asks for it, all processes are tried again
- * with `timeout` true.
+ * Events are ordered by process number, from the highest down. If the number of processes
+ * varies, a switch jumps to the youngest one and falls through to the others. If nothing is
+ * executable and the model uses `timeout`, all processes are tried again with `timeout` true.
  */
 #include "native/emit/emit.h"
 
 #include <stdio.h>
 
-/* Only C text of the model is called through the ts. */
+/* Returns `parameter` if the model has embedded C, else "". Only embedded C needs the ts. */
 static const char *knows(const struct emit *e, const char *parameter) {
   return e->model->embedded != NULL ? parameter : "";
 }
 
-/* ---- ends ---- */
+/* ---- valid end states ---- */
 
 static void mark_ends(const struct ir_process *p, bool *flag) {
   for (uint32_t l = 0; l < p->n_locations; l++)
@@ -24,6 +23,7 @@ static void mark_ends(const struct ir_process *p, bool *flag) {
       flag[p->edge[i].from] = true;
 }
 
+/* Prints the test that a channel is empty, for ends(). */
 static void print_empty(struct emit *e, const struct ir_channel *c) {
   char tail[64];
   size_t from = e->expr.length;
@@ -76,6 +76,8 @@ static void print_ends(struct emit *e) {
 
 /* ---- dispatch ---- */
 
+/* Prints a call of `function` for the template in a process slot, with a switch on the tag if
+ * there are several. Unless `has` is NULL, it selects the templates that have this function. */
 static void print_call(struct emit *e, uint32_t slot, const char *function, const char *run,
                        const char *state,
                        bool (*has)(const struct emit *, const struct ir_process *)) {
@@ -98,6 +100,7 @@ static void print_call(struct emit *e, uint32_t slot, const char *function, cons
     emit_line(e, "default:\n    break;\n  }");
 }
 
+/* True if the template may receive from a rendezvous channel. */
 static bool takes(const struct emit *e, const struct ir_process *p) {
   bool rendezvous = false;
   for (uint32_t k = 0; k < e->n_kinds; k++)
@@ -133,11 +136,12 @@ static void print_dispatch(struct emit *e, const char *name, const char *functio
   emit_line(e, "  default:\n    break;\n  }\n  return n;\n}");
 }
 
-#define DOOR_FEW 4u /* with that many processes all of them are asked again */
+#define DOOR_FEW 4u /* with at most this many slots, a resumed call tries all again */
 
-/* A call that goes on after an event begins with the process whose action it is: of a state
- * with thousands of events, many processes would be asked in vain each time. Where nothing
- * may be executable and a timeout waits for that, it has to be found out again. */
+/* Prints the variable `first`, the number of processes to try, unless it is not needed. A call
+ * that resumes at a cursor starts with the process of that action; otherwise a state with
+ * thousands of events would try many processes in vain on each call. This is not done if the
+ * model uses `timeout`, since each call must then find out whether anything is executable. */
 static bool print_first(struct emit *e, bool timeout) {
   const struct ir_model *m = e->model;
   bool resumes = !timeout && m->n_slots > DOOR_FEW;
@@ -160,7 +164,7 @@ static bool print_first(struct emit *e, bool timeout) {
   return true;
 }
 
-/* From the youngest process down, or from process number first - 1. */
+/* Prints the calls of all processes, downwards from the youngest or from number first - 1. */
 static void print_all_moves(struct emit *e, bool has_first) {
   const struct ir_model *m = e->model;
   if (has_first)
@@ -178,8 +182,9 @@ static void print_all_moves(struct emit *e, bool has_first) {
     emit_line(e, "default:\n    break;\n  }");
 }
 
-/* Whether anything was executable is reported apart: an endless sequence has no successor.
- * *any is 1 if something was, and 2 if that is only so as nothing else was. */
+/* Prints look(), the body of successors(). It reports executability separately, because an
+ * endless atomic sequence has no successor. *any is 1 if something was executable, and 2 if
+ * only `timeout` made it so. */
 static void print_successors(struct emit *e) {
   bool timeout = emit_in_model(e->model, IR_TIMEOUT);
   emit_line(e,
@@ -248,7 +253,7 @@ static void print_entry(struct emit *e) {
   emit_line(e, "  return look(%sstate, length, cursor, skip, out, &any);\n}", knows(e, "ts, "));
 }
 
-/* Claims and properties ask for timeout before any process is tried. */
+/* Prints is_stuck(). Claims and properties evaluate `timeout` before any process is tried. */
 static void print_is_stuck(struct emit *e) {
   if (!emit_in_model(e->model, IR_STUCK))
     return;
@@ -264,10 +269,10 @@ static void print_is_stuck(struct emit *e) {
 
 /* ---- conditions on other processes ---- */
 
-/* A process that is asked about while its own conditions are tried counts as blocked: a
- * cycle of questions has an end. enabled() asks for an executable edge and not whether
- * `provided` allows it (probe 1); the rule of priorities asks for both (2). A model error in
- * the conditions is left in run->fault. */
+/* Prints the probes, which test whether a process can move. A process that is probed while its
+ * own conditions are being evaluated counts as blocked, which ends any recursion. enabled()
+ * needs an executable edge and ignores `provided` (probe 1), while the priority rule needs both
+ * (probe 2). A model error in the conditions is left in run->fault. */
 static void print_can_move(struct emit *e) {
   const struct ir_model *m = e->model;
   emit_line(e, "\nstatic int32_t probe_move(struct run *run, const uint8_t *s, int32_t number, "
@@ -302,7 +307,7 @@ static void print_can_move(struct emit *e) {
   emit_line(e, "  return 1;\n}");
 }
 
-/* By location of a template, the first statement that begins there, from 1 on; 0: none does. */
+/* Prints a table with the first statement of each location, counted from 1, or 0 if none. */
 static void print_begins(struct emit *e, const struct ir_process *p) {
   uint32_t *first = ARENA_ARRAY(e->arena, p->n_locations, uint32_t);
   for (uint32_t k = p->n_edges; k-- > 0;)
@@ -313,7 +318,8 @@ static void print_begins(struct emit *e, const struct ir_process *p) {
   text_puts(&e->tables, "\n};\n");
 }
 
-/* A sequence that runs in a cycle is shown by the statements that begin where it does. */
+/* Prints note_endless(), which marks the first statement of the location at which an atomic
+ * sequence repeats a state. */
 static void print_note_endless(struct emit *e) {
   const struct ir_model *m = e->model;
   emit_line(e, "\nstatic void note_endless(struct run *run, const uint8_t *s, uint32_t i) {");

@@ -1,12 +1,14 @@
-/* process.c - the functions of a template: its steps, the receives of handshakes, and
- * d_steps.
+/* process.c - prints the step functions of a template.
  *
- * Per template that can live: a function for the steps that it can begin, with the
- * offset of the frame, the number of the first action and the process number as
- * parameters (constants where there is one place only); a function for the receives
- * that can take the message of an open handshake; a function that runs a d_step to
- * its end, in place. One case per control location, one block per edge, in order.
- * machine.inc has what is the same in all models, and follows sequences.
+ * A template that can have instances gets up to three functions:
+ *   process_P  the steps that the process initiates
+ *   take_P     the receives that may accept an offered rendezvous message
+ *   inner_P    runs a d_step to its end, in place
+ *
+ * Their parameters are the frame offset, the number of the first action and the process number.
+ * These become constants if the template fits only one process slot. Each function has one case
+ * per control location and one block per edge, in order. machine.inc has the code that is
+ * common to all models, including the exploration of atomic sequences.
  */
 #include "native/emit/common/shared_cases.h"
 #include "native/emit/dynamic/step.h"
@@ -20,15 +22,15 @@ static bool has_dstep(const struct ir_process *p) {
   return false;
 }
 
-struct steps { /* of a template, while its functions are printed */
+struct steps { /* the template whose functions are being printed */
   const struct ir_process *process;
   const struct ir_edge **sorted;
   const bool *cycle;
-  struct emit_fold *fold; /* of the function that is printed now, or NULL */
+  struct emit_fold *fold; /* for the current function, or NULL */
   bool checks_provided;   /* see struct emit_step */
 };
 
-/* Whether an edge may take part in a handshake. */
+/* True if the edge may be the receive of a handshake. */
 static bool may_take(const struct emit *e, const struct ir_edge *edge) {
   struct emit_place place;
   if (!edge->operation || edge->operation->is_send || edge->operation->keep)
@@ -42,7 +44,7 @@ static bool may_take(const struct emit *e, const struct ir_edge *edge) {
   return false;
 }
 
-/* Whether it can do something without a partner. */
+/* False for a receive from a known rendezvous channel, which only a sender can trigger. */
 static bool may_begin(const struct emit *e, const struct ir_edge *edge) {
   struct emit_place place;
   if (!edge->operation || edge->operation->is_send)
@@ -53,7 +55,7 @@ static bool may_begin(const struct emit *e, const struct ir_edge *edge) {
 
 /* ---- functions ---- */
 
-/* The only place where the template can live: parameters become constants. */
+/* If the template fits only one process slot, defines the parameters as constants. */
 static void fixed_frame(struct emit *e, const struct ir_process *p) {
   const struct ir_model *m = e->model;
   for (uint32_t i = 0; p->n_seats == 1 && i < m->n_slots; i++)
@@ -88,7 +90,7 @@ static void location_switch(struct emit *e, const struct emit_fold *fold,
   emit_drop(e, from);
 }
 
-/* A case and what it needs to be closed. */
+/* What close_case() needs to know about an open case. */
 struct case_head {
   uint32_t location, label;
   size_t from;
@@ -110,8 +112,8 @@ static void close_case(struct emit *e, struct emit_fold *fold, const struct case
     emit_fold_case(e, fold, c->location, c->from, c->label);
 }
 
-/* Returns unless the clause holds or is a model error, whose fault goes to `denied`. False if
- * it has no checks, and then no such variable. */
+/* Prints a return for the case that the `provided` clause is false. A model error in it is
+ * stored in the variable `denied`. False if there can be none, and so no such variable. */
 static bool provided(struct emit *e, const struct ir_process *p) {
   const size_t from = e->expr.length, begin = e->out->length;
   struct emit_context in = emit_context("s", "row");
@@ -130,7 +132,7 @@ static bool provided(struct emit *e, const struct ir_process *p) {
   return true;
 }
 
-/* The error in the clause is an event of the first edge of the current location. */
+/* A model error in the clause is reported as an event of the current location's first edge. */
 static void report_provided(struct emit *e, const struct ir_process *p) {
   const uint32_t *first = ir_edges_first(e->arena, p);
   const size_t from = e->expr.length;
@@ -149,8 +151,8 @@ static void report_provided(struct emit *e, const struct ir_process *p) {
   emit_line(e, "}");
 }
 
-/* No step of this process is executable while its condition does not hold, or, with
- * priorities, while one of a higher priority has a step. */
+/* Prints the tests that block the whole process: its `provided` clause is false, or a process
+ * of higher priority can move. */
 static void permission(struct emit *e, struct steps *f, enum emit_mode mode) {
   emit_begin_event(e);
   f->checks_provided = f->process->provided != NULL && provided(e, f->process);
@@ -160,6 +162,7 @@ static void permission(struct emit *e, struct steps *f, enum emit_mode mode) {
     emit_line(e, "if (!run->probe && !is_highest(run, s, self)) return n;");
 }
 
+/* Prints the case for edges [i, end) of `sorted`, which start at the same location. */
 static void location_case(struct emit *e, struct steps *f, uint32_t i, uint32_t end,
                           enum emit_mode mode) {
   const struct ir_process *p = f->process;
@@ -224,7 +227,8 @@ static void steps_function(struct emit *e, struct steps *f, enum emit_mode mode)
 
 /* ---- d_steps ---- */
 
-/* The step was executable and is done, in place. */
+/* Prints the execution of an executable step inside a d_step, which changes the row in
+ * place. */
 static void inner_row(struct emit *e, const struct emit_context *in,
                       const struct emit_step *s) {
   const struct ir_edge *edge = s->edge;
@@ -334,6 +338,7 @@ static void inner_case(struct emit *e, struct steps *f, uint32_t i, uint32_t end
   close_case(e, f->fold, &head);
 }
 
+/* Prints inner_P(). Its result is the parameter `how` of proceed() in machine.inc. */
 static void dstep_function(struct emit *e, struct steps *f) {
   const struct ir_process *p = f->process;
   const struct ir_edge **sorted = f->sorted;

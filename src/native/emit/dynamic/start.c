@@ -1,7 +1,7 @@
-/* start.c - models with instances: how a process is made, and the initial state.
+/* start.c - prints process creation and the initial state for a model with instances.
  *
- * One function per template writes the fields of a new process into its frame; the initial
- * state is what comes of it for the processes that are there from the beginning.
+ * Each template has a function that initialises the frame of a new process. The initial state
+ * is built by calling these functions for the initial processes.
  */
 #include "native/emit/emit.h"
 
@@ -9,7 +9,7 @@
 
 #include <stdio.h>
 
-/* The number of the first channel that process `self` has of its own. */
+/* Prints own_channels(), which returns the number of the first local channel of a process. */
 static void own_channels(struct emit *e) {
   const struct ir_model *m = e->model;
   emit_line(e, "\nstatic uint32_t own_channels(const uint8_t *s, uint32_t self) {");
@@ -75,7 +75,8 @@ static void start_channels(struct emit *e, const struct ir_process *p) {
   }
 }
 
-/* The row already counts the process as live. */
+/* Prints start_P(), which returns a fault or TS_NONE. It counts the process as live before it
+ * evaluates the initialisers. */
 static void print_start(struct emit *e, struct ir_process *p) {
   e->temps = 0;
   emit_line(e,
@@ -142,6 +143,7 @@ static void start_global(struct emit *e, const struct ir_variable *v) {
                 (unsigned)v->initial[k]);
 }
 
+/* Sets each global channel variable to the number of its channel. */
 static void start_handles(struct emit *e) {
   const struct ir_model *m = e->model;
   for (uint32_t i = 0, k = 0; i < m->n_channels; i++) {

@@ -1,8 +1,7 @@
-/* step.c - one edge of a template: a plain step, one after which control is kept, an
- * offered message, or the receive of a handshake.
+/* step.c - prints one edge of a template: a step, a rendezvous offer, or its receive.
  *
- * A plain step goes to a state that is stored. One after which control is kept, or that
- * enters a d_step, is made on a stack of rows, and machine.inc goes on from there.
+ * A *plain* step leads to a stored state. A step that keeps control or enters a d_step is
+ * executed on a stack of rows, and machine.inc continues from there.
  */
 #include "native/emit/dynamic/step.h"
 
@@ -15,7 +14,7 @@ static void close_brace(struct emit *e) {
   emit_line(e, "}");
 }
 
-/* Where a failed check goes, if there is one. */
+/* Prints the label to which failed checks jump, if there were any. */
 static void emit_label(struct emit *e, uint32_t label) {
   if (e->escaped)
     emit_line(e, "afterL%u:;", label);
@@ -30,7 +29,7 @@ static bool has_effect(const struct ir_edge *e, enum ir_effect_kind kind) {
   return false;
 }
 
-/* Components known beforehand: 0 the globals, and `own`. Others join in at run time. */
+/* Records whether a target is global or local. Other components are added at run time. */
 static void target_mask(const struct ir_expr *t, bool *globals, bool *own) {
   if (!t || (t->kind != IR_VARIABLE && t->kind != IR_ELEMENT))
     return;
@@ -40,7 +39,7 @@ static void target_mask(const struct ir_expr *t, bool *globals, bool *own) {
     *globals = true;
 }
 
-/* Tracked memory is among the globals. */
+/* Like target_mask(), for embedded C. Tracked memory counts as global. */
 static void piece_mask(const struct emit *e, const struct ir_piece *piece, bool *globals,
                        bool *own) {
   for (uint32_t i = 0; i < piece->n_views; i++)
@@ -72,7 +71,7 @@ const char *emit_mask_text(const struct emit *e, const struct ir_edge *edge, cha
 
 /* ---- escapes from checks that fail ---- */
 
-/* In a condition: the step is executable, and a model error. */
+/* After a model error in a condition, the step counts as executable. */
 static void escape_condition(struct emit_context *in, const struct emit_step *s) {
   char head[96], tail[48];
   snprintf(head, sizeof head, "n = condition_failed(run, n, act + %uu, ", s->number);
@@ -121,13 +120,13 @@ void emit_change_row(struct emit *e, const struct emit_context *in, const struct
       emit_do(e, &after, edge->operation, s->place, s->found);
     emit_effects(e, &after, edge);
   }
-  /* A d_step is one move: inside, the last mover is still the one before it. */
+  /* A d_step is a single move, so _last is not updated inside it. */
   bool is_inside = (s->process->location[edge->to].flags & IR_IN_DSTEP) != 0;
   if (e->model->uses_last && !is_inside)
     emit_line(e, "row[%u] = (uint8_t)self;", e->model->last_offset);
 }
 
-/* Whether the step may be a fault that has a successor. */
+/* True if the step may raise a fault that has a successor, such as a failed assertion. */
 static bool may_break(const struct emit *e, const struct ir_edge *edge) {
   return has_effect(edge, IR_ASSERT) || has_effect(edge, IR_PRINT) ||
          (e->model->trace != NULL && edge->operation != NULL);
@@ -143,7 +142,7 @@ static void open_row(struct emit *e, const struct emit_step *s) {
     emit_line(e, "changed |= BIT(%s);", s->place->component);
 }
 
-/* A step to a state that is stored. */
+/* Prints a step that leads to a stored state. */
 static void plain_step(struct emit *e, const struct emit_context *in,
                        const struct emit_step *s) {
   emit_line(e, "if (WANTED(n, act + %uu)) {", s->number);
@@ -164,7 +163,7 @@ static void plain_step(struct emit *e, const struct emit_context *in,
   emit_line(e, "}");
 }
 
-/* The body of a step that is not plain: the row is changed, and then its d_step is done. */
+/* Prints the changes of a step that is not plain, and then the rest of its d_step. */
 static void change_held(struct emit *e, const struct emit_context *in,
                         const struct emit_step *s, bool dstep) {
   emit_line(e, "COPY(row, s);");
@@ -176,7 +175,7 @@ static void change_held(struct emit *e, const struct emit_context *in,
     emit_line(e, "const uint32_t how = inner_%u(run, row, at, act, self);", s->process->index);
 }
 
-/* A step after which control is kept. */
+/* Prints a step after which the process keeps control. */
 static void held_step(struct emit *e, const struct emit_context *in, const struct emit_step *s,
                       uint32_t fault) {
   emit_line(e, "const int32_t outer = begin(run, act + %uu);", s->number);
@@ -191,8 +190,8 @@ static void held_step(struct emit *e, const struct emit_context *in, const struc
   emit_line(e, "n = proceed(run, n, self, 1, %u);", s->cycle);
 }
 
-/* A step that enters a d_step. Nearly always control is given up where that ends, nothing
- * is held, and every event is wanted: then its row is made where it stays. */
+/* Prints a step that enters a d_step. Usually no sequence is open, the event is wanted, and the
+ * d_step ends in a stored state. The `quick` path then builds the row in the batch. */
 static void dstep(struct emit *e, const struct emit_context *in, const struct emit_step *s,
                   uint32_t fault) {
   char head[64];
@@ -220,7 +219,7 @@ static void dstep(struct emit *e, const struct emit_context *in, const struct em
   emit_line(e, "}");
 }
 
-/* A step after which control is kept, or a d_step begins. */
+/* Prints a step that keeps control or enters a d_step. */
 static void long_step(struct emit *e, const struct emit_context *in,
                       const struct emit_step *s) {
   const struct ir_edge *edge = s->edge;
@@ -231,7 +230,7 @@ static void long_step(struct emit *e, const struct emit_context *in,
   uint32_t fault = emit_fault(e, edge, EMIT_CONFLICT, edge->span, message);
   e->faults.at[fault].is_limit = true;
   e->helpers |= EMIT_RUNS;
-  bool escaped = e->escaped; /* what follows goes to a label of its own */
+  bool escaped = e->escaped; /* the checks below jump to their own label */
   emit_line(e, "{");
   e->depth++;
   emit_line(e, "const uint32_t before = n;");
@@ -262,7 +261,7 @@ static void one_step(struct emit *e, const struct emit_context *in, const struct
 
 /* ---- channels ---- */
 
-/* Whether an edge may receive from a rendezvous channel. */
+/* True if the edge may receive from the rendezvous channel with this number. */
 static bool listens(const struct emit *e, const struct ir_edge *edge, uint32_t channel) {
   const struct ir_operation *o = edge->operation;
   struct emit_place place;
@@ -270,7 +269,7 @@ static bool listens(const struct emit *e, const struct ir_edge *edge, uint32_t c
          (!emit_constant_channel(e, o->channel, &place) || place.value == channel);
 }
 
-/* In `expr`: the bit of slot i if who lives there is where it may receive. */
+/* Appends to `expr` a term that sets bit i if process i is at a location that may receive. */
 static void find_listener(struct emit *e, uint32_t i, uint32_t channel) {
   const struct ir_slot *slot = &e->model->slot[i];
   const struct ir_process *p = slot->seat[0].process;
@@ -302,8 +301,8 @@ static void find_listener(struct emit *e, uint32_t i, uint32_t channel) {
   text_printf(&e->expr, ") << %u", i);
 }
 
-/* In `expr`: who is where the offered message may be received, one bit each, which costs
- * far less than asking all. False: the channel is not known, or there are too many. */
+/* Appends to `expr` the mask of the processes that may receive the offer, which is far cheaper
+ * than trying them all. False if the channel is not constant or there are over 64 slots. */
 static bool find_listeners(struct emit *e, const struct emit_place *place) {
   if (place->value == 0 || e->model->n_slots > 64)
     return false;
@@ -313,7 +312,7 @@ static bool find_listeners(struct emit *e, const struct emit_place *place) {
   return true;
 }
 
-/* A rendezvous send: the message is offered to all others. */
+/* Prints a rendezvous send, which offers the message to all other processes. */
 static void offer(struct emit *e, const struct emit_context *in, const struct emit_step *s) {
   char mask[48];
   const struct ir_process *p = s->process;
@@ -357,7 +356,7 @@ static void offer(struct emit *e, const struct emit_context *in, const struct em
   emit_line(e, "}");
 }
 
-/* `if (condition) {` around a step with a channel at hand. */
+/* Prints a send or receive on the channel step->ref, with its condition. */
 static void channel_step(struct emit *e, const struct emit_context *in,
                          const struct emit_step *step) {
   const struct ir_operation *o = step->edge->operation;
@@ -372,7 +371,7 @@ static void channel_step(struct emit *e, const struct emit_context *in,
   }
   emit_line(e, "{");
   e->depth++;
-  emit_begin_event(e); /* what the step writes with a channel of another kind */
+  emit_begin_event(e); /* forget the writes printed for another kind of channel */
   size_t from = e->expr.length;
   emit_can(e, &own, o, s.place, found);
   s.found = found;
@@ -383,8 +382,8 @@ static void channel_step(struct emit *e, const struct emit_context *in,
   close_brace(e);
 }
 
-/* One of several kinds of channels that it may be; failed checks of the first one go where
- * those of the edge go, the others have labels of their own. */
+/* Prints the step for one kind of channel. Failed checks of kind 0 jump to the edge's label,
+ * and each other kind has its own label. */
 static void kind_step(struct emit *e, const struct emit_context *in, struct emit_step *s,
                       uint32_t kind) {
   bool escaped = e->escaped;
@@ -423,7 +422,7 @@ static void operation_step(struct emit *e, const struct emit_context *in,
   emit_end_search(e, &place, kind);
 }
 
-/* The receive of an open handshake. */
+/* Prints the receive of the message that is being offered. */
 static void taking_step(struct emit *e, const struct emit_context *in,
                         const struct emit_step *s) {
   const struct ir_operation *o = s->edge->operation;
@@ -455,7 +454,7 @@ static void taking_step(struct emit *e, const struct emit_context *in,
 
 /* ---- edges ---- */
 
-/* `if (guard) {`; false: it is always true, and nothing was printed. */
+/* Prints `if (guard) {`. False if the guard always holds, so that nothing was printed. */
 static bool open_guard(struct emit *e, const struct emit_context *in,
                        const struct ir_edge *edge, size_t from) {
   bool ends = (edge->flags & IR_ENDS) != 0;

@@ -1,11 +1,12 @@
-/* event.c - the events of one process.
+/* event.c - prints the successor code of a model with a fixed set of processes.
  *
- * One function per process, one case per control location, one block per edge.
- * A guard is evaluated once. After it comes one test, `n < run->limit`, which
- * holds as long as there is room and the caller wants nothing special. If some
- * actions are to be skipped a bit is tested instead, and only else (the batch is full,
- * or the call resumes at a cursor) wanted() is asked. Handshakes are found from the sender: its
- * guard once, then for each receiving process a switch on its location.
+ * There is one function per process, one case per control location and one block per edge. A
+ * guard is evaluated once, and is followed by the test `n < run->limit`. That holds while the
+ * batch has space and the caller wants all events. If the caller skips actions, a bit is tested
+ * instead. wanted() is called only if the batch is full or the call resumes at a cursor.
+ *
+ * Handshakes are found from the sender's side: its guard is evaluated once, followed by a
+ * switch on the location of each receiving process.
  */
 #include "native/emit/emit.h"
 
@@ -31,7 +32,7 @@ uint64_t emit_changed(const struct emit *e, uint32_t action) {
 
 enum { WANTED_ROOM = 160 };
 
-/* The test after a guard. Written out, for an instant compiler does not inline. */
+/* Writes the test that follows a guard. It is spelled out because libtcc does not inline. */
 static void wanted_text(char *out, uint32_t action) {
   snprintf(out, WANTED_ROOM,
            "(n < run->limit || (n < run->sieve && !(run->skip[%u] >> %u & 1)) ||"
@@ -39,7 +40,7 @@ static void wanted_text(char *out, uint32_t action) {
            action >> 6, action & 63, action);
 }
 
-/* What to do when a guard fails, for the event of `action`. */
+/* Sets the escape for a model error in the guard of `action`. */
 static void escape_guard(struct emit_context *in, uint32_t action) {
   char head[96], tail[48];
   snprintf(head, sizeof head,
@@ -49,7 +50,7 @@ static void escape_guard(struct emit_context *in, uint32_t action) {
   emit_escape(in, EMIT_WANTED | EMIT_FAILED, head, tail);
 }
 
-/* The same inside the effects. */
+/* Sets the escape for a model error in its effects. */
 static void escape_effect(struct emit_context *in, uint32_t action) {
   char head[48], tail[48];
   snprintf(head, sizeof head, "n = failed(run, n, %uu, ", action);
@@ -57,7 +58,7 @@ static void escape_effect(struct emit_context *in, uint32_t action) {
   emit_escape(in, EMIT_FAILED, head, tail);
 }
 
-/* Appends " && enough room in the channel" to the guard in `expr`. */
+/* Appends to the guard in `expr` that the channel is not full (send) or not empty (receive). */
 static void add_channel_guard(struct emit *e, const struct ir_edge *edge, bool first) {
   const struct ir_channel *c = edge->channel;
   text_puts(&e->expr, first ? "" : " && ");
@@ -70,8 +71,8 @@ static void add_channel_guard(struct emit *e, const struct ir_edge *edge, bool f
     text_puts(&e->expr, " > 0");
 }
 
-/* `if (guard && room) {` and the copy of the row; the context is then that of the effects. True
- * if a block was opened in front of it, for temporaries. */
+/* Prints `if (guard && ...) {` and the copy of the state, and sets *in up for the effects. True
+ * if an outer block was opened for temporaries. */
 static bool open_event(struct emit *e, struct emit_context *in, const struct ir_edge *guarded,
                        bool buffered, uint32_t action) {
   size_t from = e->expr.length, statements = e->out->length;
@@ -118,7 +119,7 @@ static void close_event(struct emit *e, uint32_t action, bool block) {
     emit_line(e, "after_%u:;", action);
 }
 
-/* An edge that moves alone. */
+/* Prints an action that consists of one edge. */
 static void single_event(struct emit *e, uint32_t action) {
   const struct ir_move *m = e->actions->at[action].move;
   bool buffered = m->edge->sync != IR_NO_SYNC;
@@ -139,6 +140,7 @@ static void single_event(struct emit *e, uint32_t action) {
 
 /* ---- handshakes ---- */
 
+/* Prints one handshake. `may_fault` is the result of sender_guard(). */
 static void pair_event(struct emit *e, uint32_t action, bool held) {
   const struct ir_move *m = e->actions->at[action].move;
   char wanted[WANTED_ROOM];
@@ -180,8 +182,8 @@ static void location_head(struct emit *e, const char *format, const struct ir_pr
   emit_statement(e, format, from, ") {");
 }
 
-/* Actions [i, end) of one sending edge and one receiving process, by the receiver's
- * location. */
+/* Prints actions [i, end), which share the sending edge and the receiving process, as a switch
+ * on the receiver's location. */
 static void receiving_process(struct emit *e, uint32_t i, uint32_t end, bool held) {
   const struct ir_action *at = e->actions->at;
   const struct ir_process *p = at[i].move[1].process;
@@ -213,8 +215,9 @@ static void receiving_process(struct emit *e, uint32_t i, uint32_t end, bool hel
   emit_line(e, "}");
 }
 
-/* The sender's guard; true if it may fail: then `held` holds the fault, which is
- * that of each handshake whose receiver is in place. */
+/* Prints the sender's guard. True if it may raise a model error. The generated variable `held`
+ * then holds the fault, which is reported for each handshake whose receiver is at the right
+ * location. */
 static bool sender_guard(struct emit *e, const struct ir_edge *edge, uint32_t action) {
   size_t from = e->expr.length, statements = e->out->length;
   char tail[48];
@@ -242,7 +245,7 @@ static bool sender_guard(struct emit *e, const struct ir_edge *edge, uint32_t ac
   return true;
 }
 
-/* Actions [i, end) of one sending edge. */
+/* Prints actions [i, end), which share the sending edge. */
 static void handshakes(struct emit *e, uint32_t i, uint32_t end) {
   const struct ir_action *at = e->actions->at;
   struct emit_context in = emit_context("s", "row");
@@ -267,7 +270,7 @@ static void handshakes(struct emit *e, uint32_t i, uint32_t end) {
 
 /* ---- processes ---- */
 
-/* Actions [i, end) of one location. */
+/* Prints actions [i, end), which start at the same location. */
 static void location_events(struct emit *e, uint32_t i, uint32_t end) {
   const struct ir_action *at = e->actions->at;
   while (i < end) {
@@ -316,8 +319,8 @@ void emit_process(struct emit *e, const struct ir_process *p) {
   emit_line(e, "}");
 }
 
-/* Whether some process is at a committed location: per process a mask of its
- * locations, or comparisons where there are more than 64. */
+/* Prints code that sets run.committed if the process is at a committed location. It uses a bit
+ * mask, or comparisons if there are more than 64 locations. */
 static void committed_test(struct emit *e, const struct ir_process *p) {
   uint64_t mask = 0;
   size_t from = e->expr.length;

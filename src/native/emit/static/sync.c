@@ -1,10 +1,10 @@
-/* sync.c - the common step of a synchronous system.
+/* sync.c - prints the step of a synchronous system, in which all processes move at once.
  *
- * Every process takes one of its enabled edges at once. The generated code lists
- * the enabled edges per process; an event's choice, read as a number whose digits
- * count the edges of each process (the last process varies fastest), selects one
- * combination. Each edge is evaluated on a copy of the old state, and the results
- * are merged in one row. A guard that fails makes the whole step one model error.
+ * The generated code lists the enabled edges of each process. An event's choice selects one
+ * combination: it is read as a mixed-radix number with one digit per process, where the last
+ * process varies fastest. Each edge is executed on its own copy of the old state, and the
+ * results are merged into one row. A model error in any guard makes the whole step a single
+ * model error.
  */
 #include "native/emit/emit.h"
 
@@ -22,7 +22,7 @@ static void location_switch(struct emit *e, const struct ir_process *p) {
   emit_statement(e, "switch (", from, ") {");
 }
 
-/* The enabled edges of a process, as actions. */
+/* Prints enabled_P(), which lists the enabled edges of a process as actions. */
 static void enabled_edges(struct emit *e, const struct ir_process *p) {
   const struct ir_action *at = e->actions->at;
   uint32_t i = e->actions->first[p->index], end = e->actions->first[p->index + 1];
@@ -65,8 +65,8 @@ static void enabled_edges(struct emit *e, const struct ir_process *p) {
   emit_line(e, "}");
 }
 
-/* What an edge of the process, which is number `mover` from 1, does on its own copy and on the
- * row. */
+/* Prints take_P(), which applies an edge to the process's own copy and to the row. `mover`
+ * numbers the processes from 1. */
 static void take_edge(struct emit *e, const struct ir_process *p, uint32_t mover) {
   const struct ir_action *at = e->actions->at;
   emit_line(e,
@@ -97,7 +97,7 @@ static void take_edge(struct emit *e, const struct ir_process *p, uint32_t mover
   emit_line(e, "}");
 }
 
-/* Most edges of one location: the room for a list of enabled ones. */
+/* The maximum number of edges at one location, which bounds the list of enabled edges. */
 static uint32_t most_edges(const struct emit *e, uint32_t p) {
   uint32_t most = 1, here = 0;
   for (uint32_t i = e->actions->first[p]; i < e->actions->first[p + 1]; i++) {
@@ -110,7 +110,8 @@ static uint32_t most_edges(const struct emit *e, uint32_t p) {
   return most;
 }
 
-/* combinations(): the lists, and how many events they make. */
+/* Prints combinations(), which fills the lists and counts the events, and pick(), which decodes
+ * a choice. */
 static void combinations(struct emit *e, uint32_t n_processes) {
   uint32_t total = 0, ordinal = 0;
   for (uint32_t p = 0; p < e->model->n_processes; p++)
@@ -149,6 +150,7 @@ static void combinations(struct emit *e, uint32_t n_processes) {
   emit_line(e, "    action[i] = l->list[i][choice %% l->count[i]];\n}");
 }
 
+/* Prints combine(), which executes one edge of each process and returns a fault or TS_NONE. */
 static void combine(struct emit *e, uint32_t n_marks) {
   uint32_t ordinal = 0;
   emit_line(e, "\nstatic uint32_t combine(struct run *const run, const uint8_t *const s, const "
