@@ -147,7 +147,8 @@ static long cairn_mrand48(void) {
   return value;
 }
 #else
-/* POSIX lets the caller hold the state only for the 48-bit generator, so random() uses one too. */
+/* POSIX lets the caller hold the state only for the 48-bit generator, so random() uses one
+ * too. */
 static unsigned short cairn_state48[3], cairn_state[3] = {0x330E, 1, 0};
 
 static void cairn_seed(unsigned short *state, unsigned long seed) {

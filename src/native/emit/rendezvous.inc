@@ -57,8 +57,8 @@ static NOINLINE uint32_t handshake(struct run *run, const uint8_t *s, uint32_t n
 }
 //@ RECEIVER_FAILED
 
-/* A model error in the `provided` clause of a receiver. It is reported after the handshakes with
- * other receivers, so their choice numbers, which trails record, do not depend on it. */
+/* A model error in the `provided` clause of a receiver. It is reported after the handshakes
+ * with other receivers, so their choice numbers, which trails record, do not depend on it. */
 static NOINLINE uint32_t receiver_failed(struct run *run, uint32_t n, uint32_t action,
                                          uint32_t fault) {
   run->any = 1;
