@@ -1,8 +1,8 @@
-/* clear.c - dead variables are set to zero by the edges that lead to where they are dead.
+/* clear.c - adds the effects that set dead variables to zero.
  *
- * Read dead.c first. An edge gets an effect for each variable that is dead after it and may be
- * anything but zero: a data flow forwards finds out what may, so that nothing is cleared in
- * vain.
+ * Read dead.c first. An edge clears each variable that is dead after it and *dirty*, that is,
+ * possibly nonzero. A forward data flow analysis finds the dirty variables, which avoids
+ * useless assignments.
  */
 #include "ir/opt/dead.h"
 #include "ir/opt/opt.h"
@@ -11,7 +11,7 @@
 
 #include <string.h>
 
-/* ---- forwards: what may be anything but zero ---- */
+/* ---- forwards: what is dirty ---- */
 
 static void after_effects(const struct dead *d, uint64_t *set, const struct ir_edge *e) {
   for (uint32_t i = 0; i < e->n_effects; i++)
@@ -19,12 +19,12 @@ static void after_effects(const struct dead *d, uint64_t *set, const struct ir_e
                     e->effect[i].kind == IR_ASSIGN ? e->effect[i].value : NULL);
 }
 
-/* Where a process ends its frame is zero, and within a d_step nothing is stored. */
+/* An ending process has its frame zeroed anyway, and no state inside a d_step is stored. */
 static bool clears(const struct dead *d, const struct ir_edge *e) {
   return (e->flags & IR_ENDS) == 0 && (d->process->location[e->to].flags & IR_IN_DSTEP) == 0;
 }
 
-/* What the edge is to clear, into d->set, and what may be dirty after it, into `after`. */
+/* Computes in d->set what the edge must clear, and in `after` what is dirty afterwards. */
 static void clear_at(const struct dead *d, const struct ir_edge *e, uint64_t *after) {
   const bool here = clears(d, e);
   const uint64_t *live = dead_at(d, d->live, e->to);
@@ -33,7 +33,7 @@ static void clear_at(const struct dead *d, const struct ir_edge *e, uint64_t *af
     dead_after_operation(d, after, e);
   after_effects(d, after, e);
   memset(d->set, 0, d->words * sizeof *d->set);
-  if (e->late) /* what the operation reads after the effects */
+  if (e->late) /* keep what the operation reads after the effects */
     dead_before_operation(d, d->set, e);
   for (uint32_t w = 0; w < d->words; w++) {
     d->set[w] = here ? after[w] & ~live[w] & ~d->set[w] : 0;
@@ -43,7 +43,7 @@ static void clear_at(const struct dead *d, const struct ir_edge *e, uint64_t *af
     dead_after_operation(d, after, e);
 }
 
-/* Where the process begins, if nothing is cleared there. */
+/* Adds the variables that are dirty when the process starts, before any clearing. */
 static void begin_dirty(const struct dead *d, uint64_t *set) {
   const struct ir_process *p = d->process;
   for (uint32_t i = 0; i < d->n; i++) {
@@ -64,7 +64,7 @@ static void find_dirty(struct dead *d) {
   uint64_t *after = ARENA_ARRAY(d->arena, d->words, uint64_t);
   uint64_t *first = dead_at(d, d->dirty, p->initial);
   begin_dirty(d, first);
-  for (uint32_t w = 0; w < d->words; w++) /* clear_beginning() */
+  for (uint32_t w = 0; w < d->words; w++) /* clear_initial() has zeroed the rest */
     first[w] &= dead_at(d, d->live, p->initial)[w];
   for (bool again = true; again;) {
     again = false;
@@ -100,7 +100,7 @@ static struct ir_expr *constant(struct arena *arena, uint32_t value, struct span
   return e;
 }
 
-/* variable = 0, or an element of it. */
+/* The effect `v = 0`, or `v[element] = 0`. */
 static struct ir_effect cleared(struct arena *arena, struct ir_variable *v, uint32_t element,
                                 struct span span) {
   struct ir_expr *target = ARENA_NEW(arena, struct ir_expr);
@@ -113,9 +113,7 @@ static struct ir_effect cleared(struct arena *arena, struct ir_variable *v, uint
       .kind = IR_ASSIGN, .span = span, .target = target, .value = constant(arena, 0, span)};
 }
 
-/* These effects, and then what is in d->set is cleared; *n counts them. Returns how many are
- * new.
- */
+/* Appends effects that clear d->set to a copy of the *n effects. Returns the number added. */
 static uint32_t add_effects(const struct dead *d, const struct ir_effect **effects, uint32_t *n,
                             struct span span) {
   uint32_t more = count_effects(d, d->set);
@@ -131,8 +129,8 @@ static uint32_t add_effects(const struct dead *d, const struct ir_effect **effec
   return more;
 }
 
-/* What is dead where the process begins begins at zero. What is given to it, or what it gives
- * to itself, is cleared at once: no edge leads there but those that come back. */
+/* Variables that are dead at the initial location start at zero. Parameters and targets of
+ * start effects are cleared by further start effects, since no edge precedes that location. */
 static void clear_beginning(const struct dead *d, struct ir_process *p) {
   const uint64_t *live = dead_at(d, d->live, p->initial);
   for (uint32_t i = 0; i < d->n; i++)

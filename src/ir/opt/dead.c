@@ -1,19 +1,16 @@
-/* dead.c - dead variables: what is written before it is read again is zero in stored states.
+/* dead.c - finds dead variables, which clear.c then sets to zero.
  *
- * A variable of a process is *dead* at a location of its control if on no way on from there it
- * is read before it is written. Its value makes no difference then, and states that differ in
- * it alone are one state if it is zero (Holzmann, "The Spin Model Checker", 2003, chapter 9;
- * Bozga, Fernandez and Ghirvu, "State space reduction based on live variables analysis", SAS
- * 1999, who give the argument: equal but for dead variables is a bisimulation). So the edges
- * that lead to a location get effects that set to zero what is dead there and may be anything
- * else: a second analysis, forwards, knows what may.
+ * A variable is *dead* at a control location if no path from there reads it before writing it.
+ * States that differ only in dead variables are bisimilar, and become one state if these are
+ * zero (Holzmann, "The Spin Model Checker", 2003, chapter 9; Bozga, Fernandez and Ghirvu,
+ * "State space reduction based on live variables analysis", SAS 1999).
  *
- * The data flow is that of compilers (Aho, Sethi and Ullman, "Compilers", section 10.6), one
- * bit per variable and location of a template. Arrays count as a whole, and writing an element
- * is no reason to forget the others. Only variables that nobody else names are looked at,
- * neither other processes nor properties, claims or measures: those of the process itself, and
- * globals that are named by one process only, which lives once. docs/methods/dead-variables.md
- * has it construct by construct.
+ * This is the liveness analysis of compilers (Aho, Sethi and Ullman, "Compilers", section
+ * 10.6), with one bit per variable and location of a template. An array counts as a whole, and
+ * writing one element does not make it dead. The candidates are variables that no other
+ * process, property, claim or measure uses: locals, and the globals of a template with a single
+ * instance. Variables that are never read are candidates too. docs/methods/dead-variables.md
+ * covers each construct.
  */
 #include "ir/opt/dead.h"
 #include "ir/opt/opt.h"
@@ -23,10 +20,10 @@
 
 #include <string.h>
 
-/* Longer arrays are kept as they are: clearing them would take longer than it spares. */
+/* Longer arrays are never cleared, since that would cost more time than it saves. */
 #define DEAD_MOST_ELEMENTS   64u
-/* The sets of a template take this many bits, or DEAD_LEAST_VARIABLES per location if that is
- * more. Variables that do not fit are never reset. */
+/* The sets of a template take this many bits, or DEAD_MIN_VARIABLES per location if that is
+ * more. Variables that do not fit are never cleared. */
 #define DEAD_MOST_BITS       (1u << 24)
 #define DEAD_LEAST_VARIABLES 256u
 
@@ -41,7 +38,7 @@ static bool is_run(const struct ir_model *m, const struct ir_process *p) {
   return false;
 }
 
-/* There is one instance, which no other one follows. */
+/* True if the template only ever has one instance. */
 static bool lives_once(const struct ir_model *m, const struct ir_process *p) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < m->n_active; i++)
@@ -57,7 +54,7 @@ static void add_variable(struct dead *d, struct ir_variable *v) {
   d->place[v->variable] = d->n;
 }
 
-/* The bit + 1 of what is read or written; 0: it is none of these variables. */
+/* 1 + the bit of the variable that `e` refers to, or 0 if that is no candidate. */
 static uint32_t place_of(const struct dead *d, const struct ir_expr *e) {
   bool is_one = e != NULL && (e->kind == IR_VARIABLE || e->kind == IR_ELEMENT);
   return is_one && naming_has(d->model, e->variable) ? d->place[e->variable->variable] : 0;
@@ -90,7 +87,7 @@ void dead_after_operation(const struct dead *d, uint64_t *set, const struct ir_e
       dead_mark_dirty(d, set, o->value[i], NULL);
 }
 
-/* What keeps the value that it began with stays a constant for those who look for some. */
+/* Drops variables that no edge writes, so that other analyses still find them constant. */
 static void drop_unwritten(struct dead *d) {
   const struct ir_process *p = d->process;
   uint64_t *written = ARENA_ARRAY(d->arena, BITS_WORDS(d->n), uint64_t);
@@ -152,7 +149,7 @@ static void read_all(const struct dead *d, uint64_t *set, const struct ir_expr *
   read_all(d, set, ir_third(e));
 }
 
-/* Of a target only indices are read. */
+/* An assignment target reads only its indices. */
 static void read_target(const struct dead *d, uint64_t *set, const struct ir_expr *e) {
   if (e == NULL)
     return;
@@ -161,21 +158,20 @@ static void read_target(const struct dead *d, uint64_t *set, const struct ir_exp
     read_all(d, set, e->b->a);
 }
 
-/* What is polled is read, targets included, which is more than need be. */
+/* A poll counts as reading even its targets, which is a safe over-approximation. */
 static void read_operation(const struct dead *d, uint64_t *set, const struct ir_operation *o) {
   read_all(d, set, o->channel);
   for (uint32_t i = 0; i < o->n_values; i++)
     read_all(d, set, o->value[i]);
 }
 
-/* A scalar is written as a whole. */
+/* Only a write to a scalar makes it dead. */
 static void write_target(const struct dead *d, uint64_t *set, const struct ir_expr *e) {
   if (e != NULL && e->kind == IR_VARIABLE && place_of(d, e) > 0)
     bits_clear(set, place_of(d, e) - 1);
 }
 
-/* Values that are sent, or targets and what is to match, before the operation from those after
- * it. */
+/* Updates the live set backwards over the values of a send or receive. */
 static void before_values(const struct dead *d, uint64_t *set, bool is_send,
                           struct ir_expr *const *value, uint32_t n) {
   for (uint32_t i = 0; i < n && !is_send; i++)
@@ -208,7 +204,7 @@ static void before_effects(const struct dead *d, uint64_t *set, const struct ir_
   }
 }
 
-/* From what is live after the edge to what is live before it. */
+/* Turns the live set after an edge into the live set before it. */
 static void before_edge(const struct dead *d, uint64_t *set, const struct ir_edge *e) {
   if (e->late)
     dead_before_operation(d, set, e);
@@ -253,7 +249,6 @@ void dead_open(struct dead *d, const struct ir_model *m, const struct ts_shape *
                      .place = ARENA_ARRAY(m->arena, shape->n_variables + (size_t)1, uint32_t)};
 }
 
-/* The variables of a template; false: there are none to look at. */
 bool dead_begin(struct dead *d, const struct ir_process *p) {
   const struct ir_model *m = d->model;
   d->process = p;
@@ -270,15 +265,15 @@ bool dead_begin(struct dead *d, const struct ir_process *p) {
   return true;
 }
 
-/* ---- facts for a test ---- */
+/* ---- facts for the self-check ---- */
 
 struct unreads {
   struct ts_unread *at;
   uint32_t n, capacity;
 };
 
-/* What is dead at each location of a process whose own slots are `shift` after those of its
- * variables. */
+/* Lists the dead slots at each location of a process. `shift` is its distance in slots from the
+ * template's first instance. */
 static void add_unreads(const struct dead *d, struct ts_at at_process, uint32_t shift,
                         struct unreads *list) {
   const struct ir_process *p = d->process;
@@ -296,7 +291,7 @@ static void add_unreads(const struct dead *d, struct ts_at at_process, uint32_t 
   }
 }
 
-/* Globals that only it names are dead when it has ended. */
+/* The globals that only this process uses are dead once it has ended. */
 static void add_ended(const struct dead *d, struct ts_at process, struct unreads *list) {
   struct ts_range *slots = ARENA_ARRAY(d->arena, d->n, struct ts_range);
   uint32_t n = 0;
@@ -310,7 +305,7 @@ static void add_ended(const struct dead *d, struct ts_at process, struct unreads
     *ARENA_PUSH(d->arena, list) = (struct ts_unread){process, slots, n};
 }
 
-/* The same for each place where the template may be. */
+/* Lists the facts of each instance of the template. */
 static void add_seats(const struct dead *d, struct unreads *list) {
   const struct ir_model *m = d->model;
   const struct ir_process *p = d->process;

@@ -1,22 +1,23 @@
-/* dead.h - which variables of a template are dead where. Private to this folder; see dead.c. */
+/* dead.h - liveness of the variables of a template, shared by dead.c and clear.c. */
 #ifndef CAIRN_IR_OPT_DEAD_H
 #define CAIRN_IR_OPT_DEAD_H
 
 #include "ir/model/variable_uses.h"
 
-/* Sets have a bit for each of the variables looked at. */
+/* A set has one bit for each of the n candidate variables. */
 struct dead {
   const struct ir_model *model;
   const struct ir_process *process;
   struct arena *arena;
+  /* `user` and `read` are those of struct variable_uses. */
   const uint32_t *user;
   const bool *read;
   uint32_t *place; /* by variable of the shape: its bit + 1, or 0 */
   struct ir_variable **variable;
   uint32_t n, words;
-  uint64_t *live;  /* by location: read on some way on, before it is written */
-  uint64_t *dirty; /* by location: may be anything but zero */
-  uint64_t *set;   /* room for one */
+  uint64_t *live;  /* by location: may be read before it is written */
+  uint64_t *dirty; /* by location: may be nonzero */
+  uint64_t *set;   /* scratch space for one set */
 };
 
 static inline uint64_t *dead_at(const struct dead *d, uint64_t *sets, uint32_t location) {
@@ -24,17 +25,17 @@ static inline uint64_t *dead_at(const struct dead *d, uint64_t *sets, uint32_t l
 }
 
 void dead_open(struct dead *, const struct ir_model *, const struct ts_shape *);
-/* Finds what is live in a template, of the variables that can be looked at; false: there are
- * none. dead_end() is due in either case. */
+/* Chooses the candidate variables of a template and computes `live`. False if there are none.
+ * Call dead_end() in either case. */
 bool dead_begin(struct dead *, const struct ir_process *);
 void dead_end(struct dead *);
 
-/* Adds a set to another one; whether that had not all of it. */
+/* Adds `from` to `to`. True if that changed `to`. */
 bool dead_unite(const struct dead *, uint64_t *to, const uint64_t *from);
-/* From what is live after the operation of an edge to what is live before it. */
+/* Turns the live set after an edge's channel operation into the live set before it. */
 void dead_before_operation(const struct dead *, uint64_t *set, const struct ir_edge *);
-/* What may be anything but zero after an assignment (of what is not known: NULL), and after the
- * operation of an edge. */
+/* These update a dirty set for an assignment (`value` NULL: unknown), and for an edge's channel
+ * operation. */
 void dead_mark_dirty(const struct dead *, uint64_t *set, const struct ir_expr *target,
                      const struct ir_expr *value);
 void dead_after_operation(const struct dead *, uint64_t *set, const struct ir_edge *);

@@ -1,20 +1,18 @@
-/* merge.c - statement merging: a step that nobody else can notice is joined to the one before
- * it, and the states in between are not stored.
+/* merge.c - statement merging: joins a step that no other process can observe to the step
+ * before it, so that the state in between is not stored.
  *
  * The method is that of Holzmann, "The engineering of a model checker: the Gnu i-protocol case
- * study revisited" (SPIN 1999), after Schoot and Ural; what may be merged is decided here by
- * the facts of partial order reduction (ts/control.h). A location is *quiet* if of no step from
- * there it makes a difference whether others move before or after it: nobody else touches what
- * it touches in a way that conflicts, nobody can enable it where it is not enabled, and neither
- * properties nor claims look at what it changes. Then the steps of the process are a persistent
- * set wherever it is there, and are done at once: each edge to a quiet location keeps control,
- * as in an atomic sequence (ir.h), so that whatever knows such sequences knows merged steps.
- * Where none of the steps is enabled, the state is stored after all; it may be a deadlock.
+ * study revisited" (SPIN 1999), after Schoot and Ural. Here the facts of partial order
+ * reduction (ts/control.h) decide what may be merged. A location is *local* if none of its
+ * steps conflicts with another process, can be enabled by one, or is visible to a property or
+ * claim. Its steps are then a persistent set, and can run at once. So each edge to a local
+ * location keeps control, as in an atomic sequence (ir.h), and later passes need no special
+ * case. If none of the steps is enabled, the state is stored after all; it may be a deadlock.
  *
- * That an event of another process is put off permanently is ruled out by a location that is
- * not quiet on each cycle of control, and by never merging a sequence that may loop. Under
- * fairness a merged step must also leave unchanged which other processes are enabled. The
- * soundness argument, and what happens when a merged step fails: docs/methods/merging.md.
+ * Other processes must not be postponed forever. So each cycle of control keeps a location that
+ * is not local, and a sequence that may loop is never merged. Under fairness, a merged step
+ * must also leave unchanged which other processes are enabled. docs/methods/merging.md gives
+ * the soundness argument, and says what happens when a merged step fails.
  */
 #include "ir/model/atomic.h"
 #include "ir/opt/opt.h"
@@ -25,7 +23,7 @@
 
 #include <string.h>
 
-/* A location at which control may divide is merged while one event has no more ends. */
+/* A location is merged only if at most this many paths of merged steps start there. */
 #define MERGE_MOST_WAYS 8u
 
 enum { NOBODY = 0, MANY = UINT32_MAX };
@@ -34,15 +32,16 @@ struct merge {
   const struct ir_model *model;
   struct arena *scratch; /* holds the facts */
   const struct ts_control *control;
-  uint32_t *user;    /* by item: the one process that touches it + 1, or NOBODY, or MANY, */
-  uint16_t *ways;    /* in which ways anybody does, */
-  uint16_t *watched; /* and those of properties and claims */
+  uint32_t *user;    /* by item: 1 + the only process that accesses it, NO_USER or MANY_USERS */
+  uint16_t *ways;    /* by item: the kinds of access by all processes */
+  uint16_t *watched; /* by item: the kinds of access by properties and claims */
   bool has_timeout;
 };
 
-/* ---- what nobody else can notice ---- */
+/* ---- local steps ---- */
 
-/* The facts of the model where claims are properties, too. */
+/* Computes the facts with the atoms of claims treated as properties, so that they are
+ * visible. */
 static const struct ts_control *control_with_claims(const struct ir_model *m,
                                                     struct arena *arena,
                                                     const struct ir_actions *actions,
@@ -50,7 +49,7 @@ static const struct ts_control *control_with_claims(const struct ir_model *m,
   struct ir_model asked = *m;
   struct ts_shape facts = *shape;
   asked.arena = arena;
-  asked.wants_control = false; /* merging is the same with and without that reduction */
+  asked.wants_control = false; /* merging must not depend on partial order reduction */
   asked.n_properties = m->n_properties + m->atoms.n;
   asked.property = ARENA_ARRAY(m->arena, asked.n_properties + (size_t)1, struct ir_property);
   for (uint32_t i = 0; i < asked.n_properties; i++)
@@ -77,6 +76,7 @@ static void find_users(struct merge *m) {
     m->watched[c->watched[i].item] |= c->watched[i].ways;
 }
 
+/* True if the access is visible, conflicts with another process, or may be enabled by one. */
 static bool is_noticed(const struct merge *m, const struct ts_touch *t) {
   static const unsigned conflicts[] = TS_TOUCH_CONFLICTS, enables[] = TS_TOUCH_ENABLES;
   unsigned minds = ts_touch_against(t->ways, conflicts);
@@ -87,8 +87,7 @@ static bool is_noticed(const struct merge *m, const struct ts_touch *t) {
   return ((minds | ts_touch_against(t->guard, enables)) & m->ways[t->item]) != 0;
 }
 
-/* Whether nobody notices when the steps from here are taken; locations are those of the
- * control. */
+/* True if a location, numbered as in ts_control, has steps and all of them are local. */
 static bool is_quiet_there(const struct merge *m, uint32_t location) {
   const struct ts_control *c = m->control;
   for (uint32_t s = c->first_step[location]; s < c->first_step[location + 1]; s++) {
@@ -106,14 +105,14 @@ static bool is_quiet_there(const struct merge *m, uint32_t location) {
 
 struct graph {
   const struct ir_process *process;
-  const struct ir_edge **edge; /* by location, */
-  const uint32_t *first;       /* and where those of each begin */
+  const struct ir_edge **edge; /* sorted by location */
+  const uint32_t *first;       /* by location: its first edge */
   bool *quiet;                 /* by location */
   uint8_t *color;
   uint32_t *stack, *next;
-  uint32_t *order, n_order; /* as they were left: each after those that it leads to */
+  uint32_t *order, n_order; /* depth-first postorder */
   uint32_t *ways;
-  /* Of the edges that keep control: components, which cuts since then may have split. */
+  /* Strongly connected components of the edges that keep control. Later cuts may split them. */
   uint32_t *component;
   uint32_t *seen, stamp;
   uint64_t work; /* edges visited since the components were found */
@@ -142,8 +141,8 @@ static void enter(struct graph *g, uint32_t *n, uint32_t location) {
   g->stack[(*n)++] = location;
 }
 
-/* Depth first from here. Among quiet locations only (`cuts`), and then an edge back to the way
- * makes its target one that is not quiet: where a loop is entered it begins. */
+/* Depth-first search from `root`. With `cuts`, it follows only local locations, and makes the
+ * target of each back edge non-local, which cuts a loop at its entry. */
 static void visit(struct graph *g, uint32_t root, bool cuts) {
   uint32_t n = 0;
   enter(g, &n, root);
@@ -163,7 +162,8 @@ static void visit(struct graph *g, uint32_t root, bool cuts) {
   }
 }
 
-/* No cycle of control is quiet everywhere. Locations are tried as control comes to them. */
+/* Makes one location on each cycle of control non-local. Roots are tried in reverse
+ * postorder. */
 static void cut_cycles(struct graph *g, struct arena *arena) {
   uint32_t n = g->process->n_locations;
   uint32_t *reached = ARENA_ARRAY(arena, n, uint32_t);
@@ -216,8 +216,7 @@ static bool is_on_cycle(struct graph *g, const struct ir_edge *e, struct arena *
   return g->seen[e->from] == g->stamp;
 }
 
-/* The same with the atomic sequences that the model has: no merged step is on a cycle on which
- * control is always kept. */
+/* Also cuts the cycles that combine merged steps with the model's own atomic sequences. */
 static void cut_sequences(struct graph *g, struct arena *arena) {
   const struct ir_process *p = g->process;
   bool any = false, again = true;
@@ -237,8 +236,8 @@ static void cut_sequences(struct graph *g, struct arena *arena) {
   }
 }
 
-/* An event does not have more ends than a few: where control divides again and again, there
- * would be more of them than states are spared. */
+/* Limits the branching within one event. Repeated branching would add more events than merging
+ * saves states. */
 static void bound_ways(struct graph *g) {
   for (uint32_t i = 0; i < g->n_order; i++) {
     uint32_t at = g->order[i], ways = 0;
@@ -251,7 +250,7 @@ static void bound_ways(struct graph *g) {
   }
 }
 
-/* Quiet in each place where the template may be. */
+/* Finds the locations that are local in every instance of the template. */
 static void find_quiet(const struct merge *m, struct graph *g) {
   const struct ir_model *model = m->model;
   const struct ir_process *p = g->process;
@@ -270,8 +269,8 @@ static void find_quiet(const struct merge *m, struct graph *g) {
     }
 }
 
-/* Removes from the quiet locations those that the model's merging rule excludes. A pending
- * quiet step holds off every timeout, and every rendezvous with the location that it leads to.
+/* Removes from the local locations those that the model's merging rule excludes. A pending
+ * local step holds off every timeout, and every rendezvous with the location that it leads to.
  * Returns true if a location remains that fairness would exclude. */
 static bool apply_rule(const struct merge *m, struct graph *g) {
   const enum ts_merging rule = m->model->merging;
@@ -291,7 +290,7 @@ static bool apply_rule(const struct merge *m, struct graph *g) {
 
 /* ---- edges ---- */
 
-/* A handshake takes control away from its sender, whatever the flags say. */
+/* True for a known rendezvous send, after which the sender loses control whatever its flags. */
 static bool gives_control(const struct ir_model *m, const struct ir_edge *e) {
   if (e->operation == NULL || !e->operation->is_send)
     return false;
@@ -355,7 +354,7 @@ bool ir_merge(struct ir_model *model, const struct ir_actions *actions,
   return model->n_merged > 0;
 }
 
-/* ---- facts for a test ---- */
+/* ---- facts for the self-check ---- */
 
 static uint32_t quiet_of_seat(const struct ir_model *m, uint32_t number,
                               const struct ir_seat *seat, const struct graph *g,

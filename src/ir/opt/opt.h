@@ -1,25 +1,25 @@
-/* opt.h - passes that turn a model into one with fewer states. */
+/* opt.h - optimisations of the IR that reduce the number of states. */
 #ifndef CAIRN_IR_OPT_OPT_H
 #define CAIRN_IR_OPT_OPT_H
 
 #include "ir/ir.h"
 
-/* Before ir_layout(): takes back what reductions have made of the model, so that it can be laid
- * out anew. */
+/* Undoes all optimisations, so that the model can be laid out again. Call before
+ * ir_layout(). */
 void ir_unreduce(struct ir_model *);
 
-/* Dead variables, after ir_layout() and ir_merge(), and before ir_actions(): gives effects to
- * the edges that set to zero what is not read any more before it is written (dead.c), and
- * counts them. */
+/* Adds effects that set dead variables to zero (dead.c), and counts them in model->n_cleared.
+ * Call after ir_layout() and ir_merge(), and before the final ir_actions(). */
 void ir_clear_dead(struct ir_model *, const struct ts_shape *);
-/* What it would take for granted, added to the facts of the shape, once there are actions. */
+/* Adds the assumptions of ir_clear_dead() to shape->facts, for the self-check. Call after
+ * ir_actions(). */
 void ir_dead_facts(struct ir_model *, struct ts_shape *);
 
-/* Statement merging, after ir_layout() and ir_actions(): gives the flag IR_KEEPS to the edges
- * after which there is a step that can as well be done at once (merge.c), and counts them. True
- * if there are any; then the actions are to be listed again. */
+/* Statement merging (merge.c): sets IR_KEEPS_CONTROL on the edges after which the next step can
+ * run at once, and counts them in model->n_merged. Call after ir_layout() and ir_actions().
+ * True if any edge changed; the actions must then be listed again. */
 bool ir_merge(struct ir_model *, const struct ir_actions *, const struct ts_shape *);
-/* What it would take for granted, added to the facts of the shape. */
+/* Adds the assumptions of ir_merge() to shape->facts, for the self-check. */
 void ir_merge_facts(struct ir_model *, const struct ir_actions *, struct ts_shape *);
 
 #endif

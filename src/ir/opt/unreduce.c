@@ -1,8 +1,7 @@
-/* unreduce.c - takes back what reductions have made of a model (merge.c, dead.c).
+/* unreduce.c - undoes statement merging and the clearing of dead variables.
  *
- * They put other edges and initial values in place of those of the front end, which are kept
- * beside them: for reports, and for a model that is compiled once more, with other reductions
- * or more places.
+ * These passes replace edges and initial values, but keep the originals. Reports need them, and
+ * so does a model that is compiled again with other reductions or more process slots.
  */
 #include "ir/ir.h"
 #include "ir/opt/opt.h"
