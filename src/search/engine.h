@@ -1,18 +1,17 @@
-/* engine.h - what kind of search it is: which states are visited how often, and why.
+/* engine.h - the interface of search algorithms: reachability, and the searches for cycles.
  *
- * An engine moves a worker to the end of its search, or until search->stop. It is made of the
- * steps (step.h): a state is fired, rows are put or looked up. What it needs besides it
- * declares; search.c opens that before. An engine is one file that exports one constant
- * engine, and a line in engines.def.
+ * An engine runs a worker until the search is complete or search->stop is set. It is built from
+ * the steps in step.h, which fire a state and put or look up rows. It declares what else it
+ * needs, and search.c opens that first. An engine is one file that exports a constant struct
+ * engine, plus a line in engines.def.
  *
- * Engines of cycles look for a reachable cycle whose events have all marks of the shape
- * (ts_code.marks); each says by worker_note_cycle() what it found, and the way is gone again
- * before that is believed. There are two kinds. Those of a path (ENGINE_PATH) run the loop of
- * explore.c in depth-first order, and follow the path as its listener (frontier/frontier.h):
- * which state is entered, which one that was stored already an event leads to, which state is
- * left. They keep what they know of a state in bits of the store, or in arrays by its number.
- * The others (ENGINE_AFTER) let all states be visited in whatever order, and work on what is
- * stored then.
+ * Cycle engines look for a reachable cycle whose events carry all acceptance marks
+ * (ts_code.marks). They report it with worker_note_cycle(), and it is replayed before it is
+ * believed. There are two kinds. Those with ENGINE_PATH run the loop of explore.c depth-first
+ * and listen to the stack (frontier/frontier.h): they see each push, each pop and each event to
+ * a stored state. They keep their data for a state in bits of the store, or in arrays indexed
+ * by its number. Those with ENGINE_AFTER let the states be visited, and then work on the stored
+ * ones.
  */
 #ifndef CAIRN_SEARCH_ENGINE_H
 #define CAIRN_SEARCH_ENGINE_H
@@ -25,18 +24,18 @@ struct store_kind;
 struct worker;
 
 enum engine_needs {
-  ENGINE_ORDER = 1,     /* an order that says which open state is next */
+  ENGINE_ORDER = 1,     /* a search order that picks the next open state */
   ENGINE_CYCLES = 2,    /* looks for cycles */
   ENGINE_PATH = 4,      /* the order must be depth-first and exact: a path (FRONTIER_PATH) */
-  ENGINE_GETS = 8,      /* the store must give states back */
+  ENGINE_GETS = 8,      /* the store must be able to return states */
   ENGINE_NUMBERS = 16,  /* and number them */
-  ENGINE_ONE_MARK = 32, /* there must be one mark, not several */
-  ENGINE_FAIR = 64,     /* can judge fairness */
+  ENGINE_ONE_MARK = 32, /* supports only one acceptance mark */
+  ENGINE_FAIR = 64,     /* supports fairness */
   ENGINE_BITS = 256,    /* the store must keep bits */
-  ENGINE_AFTER = 128    /* works on what is stored when all was visited */
+  ENGINE_AFTER = 128    /* works on the stored states after they were visited */
 };
 
-/* A state that has gone to another store: what both call it, and its bits. */
+/* A state that has migrated: its references in the old and the new store, and its bits. */
 struct engine_moved {
   uint64_t old_ref, ref, bits;
   const uint8_t *row;
@@ -46,21 +45,23 @@ struct engine_moved {
 struct engine {
   const char *name, *summary;
   unsigned needs;
-  uint32_t bits; /* of each state, in the store if it keeps any; ENGINE_BITS: it must */
-  /* Opens what it has, after the store and before the order, and sets w->listener if it has
-   * one; closes it, also after half an opening. False if memory ran out. NULL: nothing. */
+  uint32_t bits; /* per state, kept in the store if it can; with ENGINE_BITS it must */
+  /* `open` is called after the store is opened and before the order is, and may set
+   * w->listener. It returns false if memory ran out. `close` must cope with a failed `open`.
+   * Both may be NULL. */
   bool (*open)(struct worker *);
   void (*close)(struct worker *);
   void (*run)(struct worker *);
-  /* Between two expansions, soon after w->attention was set by whoever. NULL: nothing. */
+  /* Called between two expansions, soon after w->attention was set. May be NULL. */
   void (*attend)(struct worker *);
-  /* Saves what it has between two expansions, or loads it into an engine that was just opened,
-   * when the store and the order have been loaded. False if memory ran out or the sink refused.
-   * NULL: there is nothing to save. */
+  /* Saves the engine's data between two expansions, or loads it into a freshly opened engine
+   * after the store and the order. False if memory ran out or the sink refused. NULL if there
+   * is nothing to save. */
   bool (*pass)(struct worker *, struct sink *);
-  /* The states are about to move to a store of this kind, and the old one can still be asked;
-   * false: that cannot be, or there is no memory, and nothing happened. Then of each state, in
-   * the old store's order; false if memory ran out. NULL: nothing is to be done. */
+  /* `begin_migration` is called while the old store is still usable. It returns false, and
+   * changes nothing, if the engine cannot migrate or memory is short. `state_migrated` is then
+   * called for each state, in the old store's order, and returns false if memory ran out. Both
+   * may be NULL. */
   bool (*move)(struct worker *, const struct store_kind *to);
   bool (*moved)(struct worker *, const struct engine_moved *);
 };
@@ -71,13 +72,13 @@ extern const struct engine *const engines[];
 /* For search_options.terminal. No option names it, so it is not in the list. */
 extern const struct engine engine_terminal;
 
-/* The engine of a name; NULL: there is none. */
+/* Returns the engine with this name, or NULL. */
 const struct engine *engine_by_name(const char *name);
 
 /* The loop of explore.c, for engines that run it. */
 void engine_explore_run(struct worker *);
 
-/* Between two expansions: asks about all rows that were fired. */
+/* Called between two expansions. Submits all fired rows to the store. */
 void engine_explore_flush(struct worker *);
 
 #endif

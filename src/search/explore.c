@@ -1,27 +1,25 @@
-/* explore.c - every state once, in whatever order: the engine of most searches.
+/* explore.c - the main loop of most searches: expands every state once, in any order.
  *
- * This is the general state exploring algorithm of Evangelista and Kristensen
- * ("Search-order independent state space caching", figure 1) with its inner
- * step cut in two: firing events and looking their targets up are apart, so
- * that look-ups can be batched. Which state is expanded, and when its
- * successors are looked up, is the order's business.
+ * This is the general state exploring algorithm of Evangelista and Kristensen ("Search-order
+ * independent state space caching", figure 1). Its inner step is split in two, firing events
+ * and looking up their targets, so that lookups can be batched. The search order decides which
+ * state is expanded next, and when its successors are looked up.
  *
  *   while rows are ready or states are open
- *     ready rows: ask the store, tell the order
- *     else the next open state: fire its events, hand the rows to the order
+ *     if rows are ready: look them up in the store, and pass the answers to the order
+ *     else: fire the events of the next open state, and pass the rows to the order
  *
- * With the first error the search ends, but in breadth-first order not quite
- * at once: rows found before it are looked up, and if it comes after an event of
- * the level being expanded, a deadlock of this level would be shorter.
+ * The first error ends the search. Breadth-first search first makes sure that no shorter
+ * counterexample exists: it looks up the rows that were fired before the error, and checks the
+ * rest of the level for a deadlock.
  *
- * The hot path, with step.c. Measured with bench/search_bench.c on models of 14 to 20 bytes
- * and 6 to 12 million states, in parts of the processor time of an event: breadth-first, the
- * store takes 65 to 75 % (waiting for its index and its vectors), clearing fresh
- * pages 8 to 10 %, hashing and packing 8 %, the loop with bfs.c 6 %, and the
- * compiled model the rest; depth-first, the store takes 75 to 80 %, for its look-ups
- * overlap only within one state, and the loop with dfs.c 9 %. With vectors of 343
- * bytes a quarter goes to clearing pages. So there is little to be won here but by
- * asking earlier; batches of 48 to 192 rows made no difference.
+ * This file and step.c are the hot path. On models with 6 to 12 million states of 14 to 20
+ * bytes (bench/search_bench.c), breadth-first search spends 65 to 75 % of its time in the
+ * store, waiting for memory, 8 to 10 % in clearing fresh pages, 8 % in hashing and packing, 6 %
+ * in this loop and bfs.c, and the rest in the compiled model. Depth-first search spends 75 to
+ * 80 % in the store, because only the lookups of one state overlap, and 9 % in this loop and
+ * dfs.c. With states of 343 bytes, clearing pages takes a quarter. So only earlier prefetching
+ * can gain much here; batch sizes from 48 to 192 rows made no difference.
  */
 #include "search/engine.h"
 
@@ -29,8 +27,9 @@
 #include "search/step.h"
 #include "search/tree/tree.h"
 
-/* The store is about to be asked about rows: fires the state that is most likely next, so that
- * what its successors need of the store is on its way, or asks for rows that come soon. */
+/* Hides the store's memory latency before a range is looked up. Fires the state that is most
+ * likely to be expanded next, and prefetches for its successors. If no row seems new,
+ * prefetches for the rows that the order will submit soon. */
 static void fire_ahead(struct worker *w, struct open_range *range) {
   uint64_t hash[FRONTIER_SOON];
   struct open open;
@@ -44,12 +43,13 @@ static void fire_ahead(struct worker *w, struct open_range *range) {
   }
 }
 
-/* Whether events of the state that is fired next may be left out by what the store answers
- * then: it is not fired ahead. */
+/* True if the proviso will consult the store when the next state is fired. That state cannot be
+ * fired ahead, because the store is not up to date yet. */
 static bool next_asks(const struct worker *w) {
   return w->reducer.asks_to_fire && w->reducer.worth.tries != 0;
 }
 
+/* Submits a range to the store, and passes the answers to the order. */
 static void ask(struct worker *w, struct open_range *range) {
   struct search *s = w->search;
   bool ahead = (w->order->traits & FRONTIER_AHEAD) && (s->store_kind->has & STORE_GUESSES) &&
@@ -58,7 +58,7 @@ static void ask(struct worker *w, struct open_range *range) {
     fire_ahead(w, range);
   step_ask(w, range);
   if (__builtin_expect(s->result->cut_in_move, 0))
-    return; /* what the rows say of states that are lost is of no use */
+    return; /* states were lost, so the answers are invalid */
   w->asked = range;
   if (!w->order->settled(w->frontier, range))
     search_limit(s, SEARCH_MEMORY);
@@ -67,6 +67,8 @@ static void ask(struct worker *w, struct open_range *range) {
     search_move_if_due(s);
 }
 
+/* Fires the events of an open state, as many as fit, and passes the rows to the order. A state
+ * that was evicted while open is closed without firing. */
 static void expand(struct worker *w, struct open *open) {
   struct rows *rows = open->into;
   if (__builtin_expect(tree_has_dropped(w->search, open), 0)) {
@@ -82,7 +84,7 @@ static void expand(struct worker *w, struct open *open) {
   }
   uint32_t from = rows->batch.n;
   bool more = step_fire(w, open);
-  if (w->order->traits & FRONTIER_GATHERS) /* until it is asked, it has come into the caches */
+  if (w->order->traits & FRONTIER_GATHERS) /* the lookup comes later, so prefetch now */
     w->search->store_kind->prefetch(w->store, rows->hash + from, rows->batch.n - from);
   if (!w->order->push(w->frontier, open, from, !more))
     search_limit(w->search, SEARCH_MEMORY);
@@ -94,8 +96,8 @@ void engine_explore_flush(struct worker *w) {
     ask(w, &range);
 }
 
-/* The first error was found: asks about what was fired before it, then looks for a deadlock
- * that is nearer than the error found. */
+/* After the first error, in an order that promises a shortest counterexample: looks up the rows
+ * fired before the error, then looks for a deadlock at a smaller depth. */
 static void finish_first_error(struct worker *w) {
   struct search *s = w->search;
   const struct frontier_kind *order = w->order;
@@ -118,7 +120,8 @@ static void finish_first_error(struct worker *w) {
   }
 }
 
-/* Between two expansions, now and then. */
+/* Periodic work between two expansions: limits, the tree, the engine, pauses and
+ * checkpoints. */
 static void look_around(struct worker *w) {
   if (w->clock.work >= w->clock.next) {
     worker_check_limits(w);

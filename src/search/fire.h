@@ -1,7 +1,7 @@
-/* fire.h - firing the events of a state, and looking its successors up: for the step, for
- * choosing which are enough, and for engines.
+/* fire.h - fires the events of a state, hashes its successors and looks them up.
  *
- * In line, for it is done for every state.
+ * Shared by step.c, partial order reduction and the engines. The functions are inline because
+ * they run for every state.
  */
 #ifndef CAIRN_SEARCH_FIRE_H
 #define CAIRN_SEARCH_FIRE_H
@@ -10,7 +10,7 @@
 
 #include <assert.h>
 
-/* Hashes the rows from this one on: successors of the state. */
+/* Hashes rows [from, n), which are successors of the state. */
 static inline void worker_hash(const struct worker *w, const struct open *open, uint32_t from) {
   const struct hash *hash = w->search->hash;
   struct rows *rows = open->into;
@@ -19,9 +19,9 @@ static inline void worker_hash(const struct worker *w, const struct open *open, 
   hash_successors(hash, &parent, &rows->batch, from, rows->raw, rows->hash);
 }
 
-/* Appends the successors of an open state from *cursor on, but for the actions in `skip`. True:
- * there are more than fit, or the search was told to stop in the midst of an event, which then
- * has none. */
+/* Appends the successors of an open state from *cursor on, except for the actions in `skip`.
+ * Returns true if not all fit, or if the search was stopped during an event; in that case
+ * nothing is appended. */
 static inline bool worker_fire(struct worker *w, const struct open *open,
                                struct ts_event *cursor, const uint64_t *skip) {
   const struct ts *ts = w->search->ts;
@@ -36,7 +36,7 @@ static inline bool worker_fire(struct worker *w, const struct open *open,
   return left != 0;
 }
 
-/* Removes the model errors, which are no states, among the rows from this one on. */
+/* Removes the model errors, which hold no state, from rows [from, n). */
 static inline void worker_keep_states(struct rows *rows, uint32_t from) {
   uint32_t kept = from;
   for (uint32_t i = from; i < rows->batch.n; i++)
@@ -45,7 +45,7 @@ static inline void worker_keep_states(struct rows *rows, uint32_t from) {
   rows->batch.n = kept;
 }
 
-/* Hashes the successors of a state, but for those that are no states: they go. */
+/* Removes the model errors from the successors of `row`, and hashes the rest. */
 static inline void worker_hash_states(const struct worker *w, struct rows *rows,
                                       const uint8_t *row, uint32_t length) {
   const struct search *s = w->search;
@@ -54,14 +54,14 @@ static inline void worker_hash_states(const struct worker *w, struct rows *rows,
   hash_successors(s->hash, &parent, &rows->batch, 0, rows->raw, rows->hash);
 }
 
-/* And finds them in the store. */
+/* As worker_hash_states(), and then looks the successors up in the store. */
 static inline void worker_find(const struct worker *w, struct rows *rows, const uint8_t *row,
                                uint32_t length) {
   worker_hash_states(w, rows, row, length);
   w->search->store_kind->find(w->store, rows, 0, rows->batch.n);
 }
 
-/* What kinds of faults there are among the rows from this one on: TS_FINE if none. */
+/* The union of the kinds of faults in rows [from, n); TS_FINE if there are none. */
 static inline unsigned worker_faults(const struct ts_batch *batch, uint32_t from) {
   unsigned faults = TS_FINE;
   for (uint32_t i = from; i < batch->n; i++)

@@ -1,7 +1,7 @@
-/* limits.c - when to give up, and what to say meanwhile.
+/* limits.c - the time limit, interruptions, progress reports and pauses.
  *
- * The clock is read every few thousand events, or more often where events are
- * slow: the step adapts so that some milliseconds pass between two looks.
+ * The clock is polled every few thousand events, or more often if events are slow. The interval
+ * adapts so that a few milliseconds pass between two polls.
  */
 #include "search/core.h"
 
@@ -11,7 +11,7 @@
 enum { FIRST_STEP = 64, LEAST_STEP = 1, MOST_STEP = 1 << 14 };
 static const double PATIENCE_SECONDS = 2, PROGRESS_SECONDS = 0.1, LONG_SECONDS = 0.02,
                     SHORT_SECONDS = 0.002;
-/* Optional work goes on for this long after a limit, so that short work repeats exactly. */
+/* Optional work continues this long after a limit, so that short work is reproducible. */
 static const double GRACE_SECONDS = 0.25;
 /* A search that begins after its deadline still gets this long, to write its checkpoint. */
 static const double LEAST_SECONDS = 0.001;
@@ -32,7 +32,8 @@ void worker_begin_clock(struct worker *w) {
       clock->checked + options->checkpoint.seconds - options->checkpoint.elapsed;
 }
 
-/* What only the parts know. */
+/* Collects the statistics that the store, the tree, the order and the budget keep
+ * themselves. */
 static void ask_parts(struct search *s, struct search_figures *figures) {
   struct worker *w = s->worker;
   figures->seconds = s->before + (clock_now() - s->began);
@@ -61,7 +62,7 @@ void search_report(struct search *s) {
   s->result->work = s->worker->clock.work;
 }
 
-/* Ends the search, but not before it was saved, if that can be soon. */
+/* Stops the search. With checkpoints, it first gets up to PATIENCE_SECONDS to write one. */
 static void end(struct worker *w, enum search_limit limit, double now) {
   struct worker_clock *clock = &w->clock;
   if (w->search->options->checkpoint.write == NULL ||
@@ -97,7 +98,7 @@ void worker_check_limits(struct worker *w) {
   }
 }
 
-/* A search that is waiting to be saved has no time for pauses. */
+/* Pauses are skipped while the search is waiting to write its last checkpoint. */
 void worker_pause(struct worker *w) {
   struct search *s = w->search;
   const struct search_pause_options *pause = &s->options->pause;
@@ -119,7 +120,7 @@ enum search_limit search_reached_limit(const struct search *s) {
   return clock_stop_requested() ? SEARCH_INTERRUPTED : SEARCH_NO_LIMIT;
 }
 
-/* From within a signal handler: nothing but plain numbers. */
+/* Runs in a signal handler, so it may only read and set plain numbers. */
 bool worker_asks_to_stop(void *worker) {
   struct worker *w = worker;
   const enum search_limit limit = search_reached_limit(w->search);

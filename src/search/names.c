@@ -1,6 +1,7 @@
-/* names.c - the words for verdicts, guarantees, errors and limits.
+/* names.c - the names of verdicts, guarantees, errors and limits, and the classification of
+ * errors.
  *
- * All names are those of the machine-readable output.
+ * The names are those of the machine-readable output.
  */
 #include "search/search.h"
 

@@ -1,35 +1,41 @@
-/* open.h - an open state as it is handed out to be expanded, and rows to be asked about. */
+/* open.h - what a search order hands to the engine: an open state to expand, or a range of rows
+ * to look up in the store.
+ *
+ * The root is a pseudo-state whose successors are the initial states.
+ */
 #ifndef CAIRN_SEARCH_OPEN_H
 #define CAIRN_SEARCH_OPEN_H
 
 #include "store/store.h"
 
 struct open {
-  uint64_t number; /* the search's: its place in the order of discovery, or its node where a
-                    * tree is kept; STORE_NONE: the root */
-  uint64_t name;   /* the store's, where into->has_parents; else anything */
+  /* its rank in discovery order, or its node if a tree is kept; STORE_NONE for the root */
+  uint64_t number;
+  uint64_t name; /* in the store; valid only if into->has_parents */
   const uint8_t *row;
   uint32_t length;
   uint64_t raw;           /* its hash before hash_finish() */
   bool hashed;            /* raw is known */
-  uint64_t depth;         /* events from an initial state; of the root UINT64_MAX */
-  struct ts_event cursor; /* its first event that was not fired yet */
-  struct ts_event noted;  /* events before this one were fired once already, and what is
-                           * wrong with them is known; nearly always 0, 0 */
-  struct ts_event by;     /* how it was discovered, action TS_NONE: as an initial state; of
-                           * the root anything */
-  bool of_few;            /* of the events of the state that it was discovered from some were
-                           * left out by a choice: OPEN_OF_FEW */
-  bool ahead;             /* fired ahead: step_ahead() */
+  uint64_t depth;         /* events from an initial state; UINT64_MAX for the root */
+  struct ts_event cursor; /* the next event to fire */
+  /* earlier events were fired once before, so their errors are already recorded; nearly always
+   * {0, 0} */
+  struct ts_event noted;
+  /* the event that discovered it; its action is TS_NONE for an initial state; undefined for the
+   * root */
+  struct ts_event by;
+  bool of_few; /* `by` belongs to a reduced set: OPEN_REDUCED */
+  bool ahead;  /* already fired by step_ahead() */
+  /* Receives the successors. */
   struct rows *into;
 };
 
-/* A number that the order does not keep: depth-first without a tree. */
+/* The number of a state if the order keeps none, as in depth-first search without a tree. */
 #define OPEN_UNKNOWN (STORE_NONE - 1)
 
-/* A state of which nothing is known yet, to be fired into these rows. Member by member: for a
- * whole struct of zeros compilers call on a string instruction, which takes longer than the
- * rest of handing a state out. */
+/* Clears an open state and sets the rows for its successors. It assigns member by member,
+ * because compilers zero a whole struct with a string instruction that takes longer than the
+ * rest of handing out a state. */
 static inline void open_clear(struct open *open, struct rows *into) {
   open->number = open->name = 0;
   open->row = NULL;
@@ -59,17 +65,17 @@ static inline void open_copy(struct open *to, const struct open *from) {
   to->into = from->into;
 }
 
-/* Nothing of it was fired yet. */
+/* True if none of its events has been fired yet. */
 static inline bool open_begins(const struct open *open) {
   return open->cursor.action == 0 && open->cursor.choice == 0;
 }
 
-/* All of its events were fired once before, and noted. */
+/* True if all its events were fired once before, and their errors recorded. */
 static inline bool open_is_noted(const struct open *open) {
   return open->noted.action == TS_NONE;
 }
 
-/* In the note of an edge: it is one of those that a choice left of a state's events. */
+/* A bit in an edge's note: the event belongs to a reduced set of partial order reduction. */
 enum { OPEN_OF_FEW = 0x80 };
 
 static inline bool open_is_of_few(const struct ts_edge *edge) {
@@ -81,24 +87,27 @@ static inline bool open_before(struct ts_event a, struct ts_event b) {
   return a.action < b.action || (a.action == b.action && a.choice < b.choice);
 }
 
-/* What is asked about rows. A row that is only looked up, and not there, comes again. */
+/* How the store treats a range. A row that was only looked up and not found is submitted again
+ * later. */
 enum open_ask {
-  OPEN_PUT,   /* those that are not there are stored */
-  OPEN_FIRST, /* all are looked up, then the first that is not there is stored */
-  OPEN_PASS /* they are looked up, up to the first that is not there, where the range is cut */
+  OPEN_PUT,   /* store all new rows */
+  OPEN_FIRST, /* look up all rows, and store the first new one */
+  OPEN_PASS   /* look up rows, and cut the range at the first new one */
 };
 
-/* Rows [from, to), for which it is time; of PUT and FIRST all of one depth. */
+/* Rows [from, to) that are ready for the store. With OPEN_PUT and OPEN_FIRST they all have the
+ * same depth. */
 struct open_range {
   struct rows *rows;
   uint32_t from, to;
   enum open_ask ask;
-  bool guessed;   /* of FIRST and PASS: by step_guess(), just before */
-  uint32_t first; /* answered, of the same two: the first row that was not there, or `to` */
+  bool guessed;   /* step_guess() has just been called; not with OPEN_PUT */
+  uint32_t first; /* output, except with OPEN_PUT: the first new row, or `to` */
   uint64_t depth; /* events from an initial state */
 };
 
-/* An answer, besides those of the store: the state is new, but its turn comes otherwise. */
+/* An answer in addition to the store's: the state is new, but it is scheduled by other
+ * means. */
 #define OPEN_LATER 2
 
 #endif

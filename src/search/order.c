@@ -1,17 +1,18 @@
-/* order.c - opening the order of a search. */
+/* order.c - configures and opens the search order (frontier/frontier.h). */
 #include "search/core.h"
 
 #include "search/tree/tree.h"
 
 #include "ts/patch.h"
 
-/* Called where an order finds no memory. */
+/* Called when the order runs out of memory. */
 static bool relieve(void *context) {
   return worker_relieve(context);
 }
 
-/* Where a tree is kept, states may be forgotten, and no name is to be used any more; but not by
- * stores that cannot forget. */
+/* Whether the store profits from knowing the reference of each row's parent. With a tree, the
+ * parent may have been forgotten, so its reference is unsafe unless the store rebuilds
+ * states. */
 static bool names_are_of_use(const struct search *s) {
   unsigned has = s->store_kind->has;
   bool uses = (has & STORE_USES_PARENTS) || ((has & STORE_PATCHES) && patch_is_long(s->shape));

@@ -1,8 +1,8 @@
-/* rules.c - which parts of a search go together, and which do not: the table.
+/* rules.c - the table of option combinations that are refused. See rules.h.
  *
- * Read first: the table itself, near the end. A sentence may hold marks in braces, which
- * rules_text.c fills: {store} is the name of the store in question, {stores that forget} a list
- * of all stores that satisfy a condition.
+ * Start with the table, which follows the conditions. Its messages may hold placeholders in
+ * braces, which rules_text.c fills in: {store} is the name of the chosen store, and {stores
+ * that forget} is a list of all stores that satisfy a condition.
  */
 #include "search/rules.h"
 
@@ -85,8 +85,7 @@ static bool parents_without_use(const struct rules_case *c) {
   return (c->asked & RULES_NO_PARENTS) && !rules_needs_parents(c->search->order.kind);
 }
 
-/* What goes by how a state was discovered, alone or beside one that chooses, if there is one.
- */
+/* The reduction that skips events by how a state was discovered, or NULL. */
 static const struct reduction_kind *leaning(const struct rules_case *c) {
   return rules_leaning(&c->search->reduce);
 }
@@ -118,7 +117,8 @@ static bool ranks_without_use(const struct rules_case *c) {
   return c->search->reduce.action_rank != NULL && leaning(c) == NULL;
 }
 
-/* Beside one that chooses: only one that fires less, not one that needs to see all events. */
+/* A secondary reduction needs partial order reduction, and must not rely on seeing all
+ * events. */
 static bool reduces_what_is_chosen(const struct rules_case *c) {
   const struct reduction_kind *beside = c->search->reduce.beside;
   return beside != NULL &&

@@ -1,4 +1,4 @@
-/* rules_ask.c - which rules of the table a search breaks. */
+/* rules_ask.c - finds the rules of the table that a search breaks. */
 #include "search/rules.h"
 
 rules_set rules_all_broken(const struct rules_case *c) {

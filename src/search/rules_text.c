@@ -1,8 +1,8 @@
-/* rules_text.c - the sentences of the rules, with what their marks mean.
+/* rules_text.c - formats the messages of the rules, filling in their placeholders.
  *
- * A mark in braces is a name of the case in question, or a list of all methods that satisfy a
- * condition. So the ways out name a new method as soon as it is listed with its kind.
- * The mark {a|b} is b with --mpi, and a otherwise.
+ * A placeholder in braces stands for the name of a chosen method, or for a list of all methods
+ * that satisfy a condition. The suggested alternatives therefore include a new method as soon
+ * as it is registered. The placeholder {a|b} is b with --mpi, and a otherwise.
  */
 #include "search/rules.h"
 
@@ -12,7 +12,8 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Lists: the i-th name, "" if that kind does not belong to the list, NULL beyond the end. */
+/* A list is a function that returns the name of method i, "" if that method does not belong to
+ * the list, and NULL past the last one. */
 
 static const char *store_if(uint32_t i, bool (*fits)(const struct store_kind *)) {
   return store_kinds[i] == NULL ? NULL : fits(store_kinds[i]) ? store_kinds[i]->name : "";
@@ -166,7 +167,7 @@ static const struct {
 
 struct writer {
   char *to;
-  size_t room; /* with the 0 at the end */
+  size_t room; /* including the terminating 0 */
 };
 
 static void write_text(struct writer *w, const char *text, size_t length) {
@@ -202,7 +203,7 @@ static void write_list(struct writer *w, const char *(*item)(uint32_t i)) {
     write_text(w, before, strlen(before));
 }
 
-/* The name in question; NULL: there is none. */
+/* The text for a placeholder that names a chosen method, or NULL. */
 static const char *name_of(const struct search_options *s, const char *mark, size_t n) {
   if (n == 5 && memcmp(mark, "store", n) == 0)
     return s->store.moves ? "auto" : s->store.kind->name;
@@ -237,7 +238,8 @@ static bool write_bound(struct writer *w, const struct search_options *s, const 
   return true;
 }
 
-/* Where it is for a claim, or the model is not known yet: what can. */
+/* Without a specific reason, as for a claim or an unknown model, says which models have
+ * predecessors. */
 static const char *why_forward(const struct rules_case *c) {
   return c->why_forward != NULL
              ? c->why_forward

@@ -1,4 +1,4 @@
-/* rules_traits.h - what methods can do, as the rules and their sentences see it. */
+/* rules_traits.h - predicates on the traits of methods, for the rules and their messages. */
 #ifndef CAIRN_SEARCH_RULES_TRAITS_H
 #define CAIRN_SEARCH_RULES_TRAITS_H
 
@@ -11,7 +11,7 @@ static inline bool rules_can_forget(const struct store_kind *store) {
          (store->has & STORE_GETS);
 }
 
-/* With state caching, also a store whose states the tree can rebuild. */
+/* State caching also works with a store that rebuilds states along the tree. */
 static inline bool rules_can_cache(const struct store_kind *store) {
   return rules_can_forget(store) || (store->has & STORE_REBUILDS);
 }
@@ -20,7 +20,7 @@ static inline bool rules_by_progress(const struct forget_kind *forget) {
   return (forget->traits & FORGET_CLASSES) != 0;
 }
 
-/* States that may be reached again go when room is needed, from the beginning. */
+/* Whether the method always evicts states that may be reached again when memory is needed. */
 static inline bool rules_drops(const struct forget_kind *forget) {
   return (forget->traits & FORGET_DROPS) != 0 && (forget->traits & FORGET_ONCE) == 0;
 }
@@ -49,7 +49,7 @@ static inline bool rules_chooses(const struct reduction_kind *reduction) {
   return (reduction->traits & REDUCTION_CHOOSES) != 0;
 }
 
-/* The reduction that goes by how states were discovered, or NULL. */
+/* The reduction that skips events by how a state was discovered, or NULL. */
 static inline const struct reduction_kind *rules_leaning(
     const struct search_reduce_options *reduce) {
   return reduce->beside != NULL || reduce->kind == NULL || rules_chooses(reduce->kind)
@@ -57,7 +57,7 @@ static inline const struct reduction_kind *rules_leaning(
              : reduce->kind;
 }
 
-/* The one that number and force belong to, or NULL. */
+/* The reduction that `parameter` and `forced` apply to, or NULL. */
 static inline const struct reduction_kind *rules_numbered(
     const struct search_reduce_options *reduce) {
   return reduce->beside != NULL ? reduce->beside : reduce->kind;
@@ -80,7 +80,7 @@ static inline bool rules_has_levels(const struct frontier_kind *order) {
 }
 
 /* A store can be partitioned by hash unless it rebuilds states from others, or is exact without
- * keeping them one by one: such a store lives on what neighbouring states share. */
+ * keeping states individually. Such stores depend on what neighbouring states share. */
 static inline bool rules_splits(const struct store_kind *store) {
   return !(store->has & STORE_REBUILDS) &&
          ((store->has & STORE_GETS) || !(store->has & STORE_EXACT));
@@ -90,9 +90,9 @@ static inline bool rules_keeps_bits(const struct store_kind *store) {
   return (store->has & STORE_KEEPS_BITS) != 0;
 }
 
-/* A reduction by the path that counts only on what was fired on it, beside forgetting that
- * leaves the order as it is: the proof goes by visits, and holds (docs/methods/reductions.md).
- */
+/* Whether a path-based reduction is sound with this forgetting method. It must rely only on the
+ * events fired along the path, and the method must leave the search order alone. The proof is
+ * then by visits rather than states (docs/methods/reductions.md). */
 static inline bool rules_sleeps_in_cache(const struct reduction_kind *kind, uint32_t parameter,
                                          const struct forget_kind *forget) {
   return (kind->traits & REDUCTION_BESIDE) && reduction_may_lose(kind, parameter) &&

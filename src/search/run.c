@@ -23,12 +23,13 @@ static void run(const struct ts *ts, const struct search_options *options,
   } else {
     search_give_up(&s);
   }
-  guard_stop_by(outer); /* what follows calls only what came to an end before */
+  /* from here on, only model code that has terminated before is run again */
+  guard_stop_by(outer);
   search_conclude(&s);
   search_close_parts(&s);
 }
 
-/* The search, and another one before it where it needs that. */
+/* Some forgetting methods need a preliminary search (forget/first.h), which runs first. */
 void search_run_once(const struct ts *ts, const struct search_options *options,
                      struct budget *budget, struct search_result *result) {
   struct first first;

@@ -1,13 +1,12 @@
-/* save.c - writing down what a search knows, and going on from there.
+/* save.c - saves a search to a checkpoint, and resumes it.
  *
- * A search is saved between two expansions when its order rests, that is has nothing in hand.
- * Each part says in one function what it consists of, for both directions (sink_pass). What
- * decides how parts are opened comes first: which store the states have moved to, and whether
- * the tree of open states has been made. The rest is read into parts that were opened as
- * always.
+ * A search is saved between two expansions, when its order has no rows in flight. Each part has
+ * one function that both saves and loads it (sink_pass). The head of the file holds what
+ * decides how the parts are opened: the store that the states have migrated to, and whether the
+ * tree of open states was built. The rest is loaded into parts that were opened as usual.
  *
- * Nothing depends on when a search was saved: counts, orders and drawn numbers go on as if it
- * had not been. Only what goes by the clock or by free memory may happen at other moments.
+ * A resumed search continues with the same counts, order and random numbers as an uninterrupted
+ * one. Only what depends on the clock or on free memory may happen at other moments.
  */
 #include "search/core.h"
 #include "search/tree/tree.h"
@@ -120,7 +119,7 @@ static void pass_error_kind(struct search_error *error, struct sink *sink) {
   sink_pass(sink, &error->in_last_event, sizeof error->in_last_event);
 }
 
-/* The first error and its trail, if it was made. */
+/* The first error, and its trail if that was built. */
 static bool pass_error(struct search *s, struct sink *sink) {
   pass_error_kind(&s->result->error, sink);
   record_pass(RECORD(found_fields, 32), &s->found, sink);
@@ -146,7 +145,7 @@ bool search_open_notes(struct search_result *result, const struct ts_shape *shap
   return true;
 }
 
-/* What the rows of events have noted. */
+/* The truncations and the statement coverage. */
 static void pass_notes(struct search_result *result, struct sink *sink) {
   sink_same(sink, result->truncated_bytes, "is of another model");
   sink_same(sink, result->n_statements, "is of another model");
@@ -286,7 +285,8 @@ void worker_checkpoint(struct worker *w) {
   if (w->search->options->checkpoint.write == NULL || w->search->stop)
     return;
   const bool due = worker_checkpoint_is_due(w);
-  w->attention |= counts_visits(w) || due; /* again at once, unless it is done now */
+  /* keep checking after every expansion until it is written */
+  w->attention |= counts_visits(w) || due;
   if (!due || search_is_decided(w->search) || !w->order->rests(w->frontier))
     return;
   worker_write_checkpoint(w);

@@ -1,7 +1,7 @@
-/* search.c - a search from its opening to its verdict.
+/* search.c - opens the parts of a search, decides its verdict, and closes them.
  *
- * The parts are opened, an engine runs (run.c; explore.c is the one to read first), and what
- * came of it is judged: the verdict is never better than the weakest part.
+ * In between, run.c runs an engine; read explore.c first. The verdict is never stronger than
+ * the guarantee of the weakest part.
  */
 #include "search/core.h"
 #include "search/forget/forget.h"
@@ -18,7 +18,7 @@
 #include <assert.h>
 #include <string.h>
 
-/* The first store. */
+/* Opens the store that the search starts or resumes with. */
 static bool open_store(struct search *s) {
   const struct search_options *options = s->options;
   struct store_config config = {.parameter = options->store.parameter,
@@ -41,11 +41,11 @@ static bool open_store(struct search *s) {
   return search_open_store(s->worker, s->store_kind, &config, &s->store, &s->worker->store);
 }
 
-/* The watch of who asked to see new states. */
+/* The watch that passes new states to options->visit. */
 static uint32_t visit(void *context, struct rows *rows, uint32_t from, uint32_t to, bool put) {
   const struct worker *w = context;
   const struct search_options *options = w->search->options;
-  bool tree = w->search->tree != NULL; /* then numbers are nodes, which are used again */
+  bool tree = w->search->tree != NULL; /* numbers are then nodes, which are reused */
   for (uint32_t i = from; i < to && put && !w->search->stop; i++) {
     const struct ts_edge *edge = &rows->batch.edge[i];
     uint64_t pred = tree || rows->pred[i] == OPEN_UNKNOWN ? STORE_NONE : rows->pred[i];
@@ -88,7 +88,7 @@ bool search_open_parts(struct search *s) {
   return resume == NULL || search_pass(s, resume);
 }
 
-/* May be closed twice. */
+/* Engines allow this to be called twice. */
 static void close_engine(struct worker *w) {
   if (w->engine->close != NULL)
     w->engine->close(w);
@@ -119,7 +119,7 @@ void search_close_parts(struct search *s) {
 }
 
 #ifndef NDEBUG
-/* What must hold whatever was searched. */
+/* Asserts the invariants of the statistics, the store and the tree. */
 static void check_sums(const struct search *s) {
   const struct worker *w = s->worker;
   const struct search_figures *f = &s->result->figures;
@@ -137,7 +137,7 @@ static void check_sums(const struct search *s) {
 }
 #endif
 
-/* Verdict and guarantee: never better than the weakest part. */
+/* Sets the guarantee and the verdict. Only a complete search with an exact store verifies. */
 static void judge(struct search *s) {
   struct search_result *result = s->result;
   if (result->limit != SEARCH_NO_LIMIT)
@@ -171,7 +171,7 @@ void search_conclude(struct search *s) {
     result->figures.errors = 1;
   if (w->frontier != NULL && (w->order->traits & FRONTIER_LEVELS))
     result->figures.level.width = w->order->widths(w->frontier, &result->level_bytes);
-  worker_close_order(w); /* its memory may be what the trail needs */
+  worker_close_order(w); /* the trail may need its memory */
   const bool shortens = s->options->shortens && result->error.trail.n_cycle == 0;
   if (shortens)
     search_confirm_trail(s);
@@ -186,7 +186,8 @@ void search_conclude(struct search *s) {
   judge(s);
 }
 
-/* Parts were read by half: nobody is to look at them. */
+/* Discards the parts of a checkpoint that was not loaded completely, so that nothing reads
+ * them. */
 static void drop_loaded(struct search *s) {
   struct worker *w = s->worker;
   struct search_result *result = s->result;

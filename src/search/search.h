@@ -1,10 +1,11 @@
-/* search.h - visit every reachable state, or find a run that breaks a property.
+/* search.h - visits every reachable state, or finds a run that violates a property.
  *
- * One loop, the general state exploring algorithm (Evangelista and Kristensen,
- * "Search-order independent state space caching", figure 1), over seams: a ts
- * gives successors, a store remembers states, a frontier says which open state
- * is next. The result says what was found, how far to trust it, and how to get
- * there; what a limit cut short is never called verified.
+ * All searches are instances of one loop, the general state exploring algorithm (Evangelista
+ * and Kristensen, "Search-order independent state space caching", figure 1). It works through
+ * three interfaces: a transition system yields successors, a store remembers states, and a
+ * frontier picks the next open state. The caller fills in struct search_options and calls
+ * search_run(). The result holds the verdict, its guarantee, the counterexample and the
+ * statistics. A search that a limit cut short is never reported as verified.
  */
 #ifndef CAIRN_SEARCH_SEARCH_H
 #define CAIRN_SEARCH_SEARCH_H
@@ -17,23 +18,22 @@
 enum search_verdict { SEARCH_VERIFIED, SEARCH_VIOLATED, SEARCH_INCONCLUSIVE };
 enum search_guarantee { SEARCH_EXACT, SEARCH_PROBABLE, SEARCH_PARTIAL };
 
-/* Why a search ended before it had seen everything. */
+/* Why a search is incomplete. */
 enum search_limit {
   SEARCH_NO_LIMIT,
   SEARCH_MEMORY,
   SEARCH_TIME,
   SEARCH_MAX_STATES,
-  SEARCH_MAX_DEPTH, /* went on, but left out what is deeper */
+  SEARCH_MAX_DEPTH, /* the search continued, but left out deeper states */
   SEARCH_INTERRUPTED,
-  SEARCH_TREE, /* what must not be forgotten is more than there is room for */
+  SEARCH_TREE, /* the states that must not be forgotten exceed the cache */
   SEARCH_MAX_VISITS,
-  SEARCH_PLACES,   /* the model is laid out for fewer processes than live: see ts_shape.no_place
-                    */
-  SEARCH_REVISITS, /* states are visited again and again */
-  SEARCH_UNREADABLE, /* what was to be resumed is refused: the sink says why */
-  SEARCH_ANSWERED,   /* who was shown each state has seen enough */
-  SEARCH_CYCLE,     /* an event led back to the stack, and the reduction may lose states then */
-  SEARCH_ABANDONED, /* by the caller, in a pause */
+  SEARCH_PLACES,     /* more processes are alive than there are slots: ts_shape.no_slot_fault */
+  SEARCH_REVISITS,   /* forgotten states are revisited too often */
+  SEARCH_UNREADABLE, /* the checkpoint was refused; the sink has the reason */
+  SEARCH_ANSWERED,   /* the visitor needs no more states */
+  SEARCH_CYCLE,      /* an event led back to the stack, where the reduction may lose states */
+  SEARCH_ABANDONED,  /* by the caller, in a pause */
   SEARCH_MAX_ERRORS,
   SEARCH_STEP_LIMIT /* an event cannot be computed within a limit: see limit_fault */
 };
@@ -44,12 +44,11 @@ enum search_error_kind {
   SEARCH_DEADLOCK,
   SEARCH_INVARIANT,
   SEARCH_MODEL_ERROR,
-  SEARCH_INVALID_END, /* a deadlock, where states may end properly and this one does not */
-  SEARCH_CLAIM,       /* a claim has come to its end, or a formula fails whatever follows */
-  SEARCH_ACCEPTANCE,  /* a cycle with all marks */
-  SEARCH_NONPROGRESS, /* the same of the claim that there is progress */
-  SEARCH_EXCLUSIVE,   /* a model error: a channel is used that another process claims for itself
-                       */
+  SEARCH_INVALID_END, /* a deadlock in a model with valid end states */
+  SEARCH_CLAIM,       /* a claim reached its end, or a formula fails on every continuation */
+  SEARCH_ACCEPTANCE,  /* a cycle with all acceptance marks */
+  SEARCH_NONPROGRESS, /* an accepting cycle of the non-progress claim */
+  SEARCH_EXCLUSIVE,   /* a model error: a channel that another process declared exclusive */
   /* From here on the index is that of a flaw (enum ts_flaw). */
   SEARCH_UNBOUNDED, /* the "cycle" of the trail leads to a larger marking */
   SEARCH_UNSOUND,
@@ -68,12 +67,12 @@ struct search_figures;
 struct strategy;
 struct watch;
 
-/* The options of a search, by seam. Zero is the default throughout. */
+/* The options of a search, grouped by interface. Zero is the default throughout. */
 
 struct search_order_options {
   const struct frontier_kind *kind;
   uint64_t parameter[2];
-  const struct measure *measure; /* of orders that go by one */
+  const struct measure *measure; /* for orders that rank states */
   /* Depth-first, without parents: the order in which the successors of a state are taken. */
   enum search_siblings { SEARCH_AS_FIRED, SEARCH_REVERSED, SEARCH_SHUFFLED } siblings;
 };
@@ -83,40 +82,42 @@ struct search_store_options {
   uint32_t parameter; /* as in struct store_config; 0: the store chooses */
   uint64_t size;
   struct store_rebuild rebuild;
-  uint32_t hash_bits;  /* for tests; as in struct store_config */
-  bool moves;          /* to smaller stores, exact ones, when memory is short */
-  bool allow_lossy;    /* and on to such as may miss states */
-  uint64_t move_after; /* for tests: after that many states each time, or, if states may be
-                        * forgotten, making a tree later; 0: when memory is short */
+  uint32_t hash_bits; /* for tests; as in struct store_config */
+  bool moves;         /* to a more compact exact store when memory is short */
+  bool allow_lossy;   /* and then to stores that may miss states */
+  /* for tests: migrate, or build the tree of open states, after this many states; 0: when
+   * memory is short */
+  uint64_t move_after;
 };
 
 struct search_forget_options {
   const struct forget_kind *kind;  /* NULL: nothing is forgotten */
-  const struct strategy *strategy; /* what goes first */
+  const struct strategy *strategy; /* decides which states are evicted first */
   uint64_t cache_size;             /* states kept at most; 0: what memory allows */
   const struct measure *progress;  /* for the sweep-line */
   bool chain;                      /* states with one successor need not be kept */
   uint32_t parameter;              /* of the kind; 0: it chooses */
-  /* In a parallel search, a state that was first reached from another partition keeps its
-   * predecessor there in the tree until an unref message is sent, or is itself kept for good.
-   */
+  /* In a parallel search, a state that was first reached from another partition either keeps
+   * its predecessor there in the tree until an unref message is sent, or is itself kept
+   * permanently. */
   enum search_remote { SEARCH_UNREF, SEARCH_PIN } remote;
   struct counters *counters; /* search_run() sets it */
 };
 
-/* Of events that commute. */
+/* Reductions that exploit commuting events. */
 struct search_reduce_options {
-  const struct reduction_kind *kind;   /* NULL: all events are fired */
-  const struct reduction_kind *beside; /* of a kind that chooses: leaves out more, by how states
-                                        * were discovered; or NULL */
-  bool automatic;                      /* the kind was not named, and may be left out */
-  uint32_t parameter;                  /* of the kind, or of the one beside it; as `forced` */
-  bool forced; /* goes on where it may lose states, and is partial then */
-  bool always; /* one that chooses does so in every state, whatever that costs */
-  const uint32_t *action_rank; /* place of each action in the order; NULL: its number */
-  unsigned without;            /* grades that are not used, 1 << enum search_grade */
-  uint64_t judge_at; /* for tests: one that chooses is judged after that many states; 0: when it
-                      * is time */
+  const struct reduction_kind *kind; /* NULL: all events are fired */
+  /* applied on top of partial order reduction, to skip events by how a state was discovered; or
+   * NULL */
+  const struct reduction_kind *beside;
+  bool automatic;     /* the user did not ask for the kind, so it may be dropped */
+  uint32_t parameter; /* of `secondary` if set, else of `kind`; likewise `forced` */
+  bool forced;        /* continue where states may be lost; the result is then partial */
+  bool always;        /* try partial order reduction in every state, whatever it costs */
+  const uint32_t *action_rank; /* rank of each action; NULL: its number */
+  unsigned without;            /* disabled strategies, 1 << enum por_strategy */
+  /* for tests: the cost model first judges after this many states; 0: the default */
+  uint64_t judge_at;
   struct por_check *check; /* receives each expansion (ts/check/por_check.h); or NULL */
 };
 
@@ -124,9 +125,9 @@ struct search_reduce_options {
 
 struct search_limit_options { /* 0: no limit */
   uint64_t states, visits;
-  uint64_t visits_per_state; /* where states are forgotten, on average; so far, from
-                              * SEARCH_FEW_VISITS on */
-  uint64_t depth;            /* events from an initial state */
+  /* limits the average when states are forgotten, once there were SEARCH_FEW_VISITS visits */
+  uint64_t visits_per_state;
+  uint64_t depth; /* events from an initial state */
   double seconds;
 };
 
@@ -136,33 +137,35 @@ double search_seconds_until(double deadline);
 struct search;
 struct sink;
 
-/* Saving a search between two expansions, so that another process can go on with it. */
+/* A checkpoint saves a search between two expansions, so that another process can resume it. */
 struct search_checkpoint_options {
-  double seconds;  /* between two; 0: never */
-  double elapsed;  /* of these, before the search began */
-  uint64_t visits; /* for tests: once, after that many; 0: never */
-  /* Called when it is time: search_save() what goes where. False asks to stop
-   * (SEARCH_INTERRUPTED). */
+  double seconds;  /* between checkpoints; 0: never */
+  double elapsed;  /* of that interval, before the search began */
+  uint64_t visits; /* for tests: save once, after this many; 0: never */
+  /* Called when a checkpoint is due. It opens a sink and calls search_save(). False stops the
+   * search (SEARCH_INTERRUPTED). */
   bool (*write)(void *context, struct search *);
   void *context;
-  /* A file begun by the same options and model, read up to what search_save() wrote, with which
-   * it ends: the search goes on from there. Where the sink refuses it, or memory runs out, it
-   * ends at once, with SEARCH_UNREADABLE or SEARCH_MEMORY. NULL: it begins anew. */
+  /* A checkpoint of the same model and options, positioned at the data of search_save(), which
+   * end the file. The search resumes from it. If the sink refuses it or memory runs out, the
+   * search ends at once with SEARCH_UNREADABLE or SEARCH_MEMORY. NULL starts a new search. */
   struct sink *resume;
 };
 
 /* Between two expansions the caller may do something else, such as another search. Work is the
- * number of events and expansions, so pauses that go by it repeat exactly. */
+ * number of events and expansions, so pauses scheduled by work are reproducible. */
 struct search_pause_options {
-  /* Called after the first step, whenever the work has reached *due, which it then raises, and
-   * a few hundred times per second in between. False ends the search (SEARCH_ABANDONED). The
-   * time in here counts towards the time limit, but not in the figures. NULL: no pauses. */
+  /* Called after the first step, whenever the work has reached *due, which the callback then
+   * raises, and a few hundred times per second in between. False ends the search
+   * (SEARCH_ABANDONED). Its time counts towards the time limit, but not in the statistics.
+   * NULL: no pauses. */
   bool (*call)(void *context, const struct search_figures *, uint64_t work, uint64_t *due);
   void *context;
 };
 
-/* Which runs count as errors: those in which no process is kept from moving that could move,
- * from some moment on always (weak), or again and again (strong). */
+/* Which infinite runs count as counterexamples. In a weakly fair run, a process that is
+ * eventually always enabled moves infinitely often. In a strongly fair run, so does one that is
+ * enabled infinitely often. */
 enum search_fairness { SEARCH_UNFAIR, SEARCH_WEAK, SEARCH_STRONG };
 
 struct engine;
@@ -170,9 +173,8 @@ struct engine;
 struct search_visited { /* a state that was just stored */
   const uint8_t *state;
   uint32_t length;
-  struct ts_event by; /* the event that led to it, */
-  uint64_t from;      /* from the state that this number stands for in the whole search;
-                       * STORE_NONE: from none, or it is not known */
+  struct ts_event by; /* the event that led to it */
+  uint64_t from; /* the number of its parent; STORE_NONE if there is none or it is unknown */
 };
 
 /* For a visitor of a parallel search: each partition collects what it sees in a block of its
@@ -188,14 +190,15 @@ struct search_summary {
   bool (*merge)(void *visitor, const void *block);
 };
 
-/* What engine_terminal asks once all states are stored. A judgement is the index of a flaw
- * (enum ts_flaw), or TS_NONE. */
+/* The callbacks of engine_terminal, which run once all states are stored. The judging ones
+ * return the index of a flaw (enum ts_flaw), or TS_NONE. */
 struct search_terminal {
   void *context;
-  /* Each state of a terminal strongly connected component, and then the end of that. */
+  /* `add` gets each state of a terminal strongly connected component, and `judge` follows. */
   void (*add)(void *context, const uint8_t *state);
   uint32_t (*judge)(void *context);
-  /* If these had no flaw: all states until it returns false, and then their end. */
+  /* If no component has a flaw, `survey` gets all states until it returns false, and
+   * `judge_all` follows. */
   bool (*survey)(void *context, const uint8_t *state);
   uint32_t (*judge_all)(void *context);
 };
@@ -215,8 +218,9 @@ struct search_parallel_options {
 
 struct search_error;
 
-/* Numbered trails, handed out during a sequential search: of each error, and of each state in
- * which the model's code asks for one (ts/memory.h). They have not been replayed. */
+/* Numbered trails that a sequential search emits as it runs: one for each error, and one for
+ * each state in which the model's code asks for it (ts/memory.h). They have not been
+ * replayed. */
 struct search_trail_options {
   /* The trail's `initial` is TS_NONE if it could not be made. NULL: no trails. */
   void (*write)(void *context, long number, const struct search_error *);
@@ -225,7 +229,7 @@ struct search_trail_options {
 };
 
 struct search_options {
-  const struct engine *engine; /* NULL: that of states */
+  const struct engine *engine; /* NULL: engine_explore, for safety properties */
   enum search_fairness fairness;
   struct search_order_options order;
   struct search_store_options store;
@@ -238,56 +242,57 @@ struct search_options {
   uint64_t max_errors; /* with keep_going: stop after that many; 0: no limit */
   struct search_trail_options trails;
   bool parents;         /* bfs: keep what counterexamples need (1.3 bytes per state) */
-  bool as_found;        /* for benchmarks: a cycle is not made shorter */
-  bool shortens;        /* a counterexample without a cycle is made shorter, too */
+  bool as_found;        /* for benchmarks: do not shorten a lasso */
+  bool shortens;        /* also shorten a counterexample without a cycle */
   uint64_t seed;        /* of the hash function, and of SEARCH_SHUFFLED */
-  struct curve *growth; /* what the store takes is noted there, for an estimate; or NULL */
+  struct curve *growth; /* records the store's growth, for an estimate; or NULL */
   struct search_checkpoint_options checkpoint;
   struct search_pause_options pause;
-  const struct watch *watch; /* told what happens (watch.h); or NULL */
-  /* Called about ten times per second, with the figures so far; may be NULL.
-   * False asks to stop (SEARCH_INTERRUPTED). */
+  const struct watch *watch; /* an observer (watch.h), or NULL */
+  /* Called about ten times per second with the statistics so far; may be NULL. False stops the
+   * search (SEARCH_INTERRUPTED). */
   bool (*progress)(void *context, const struct search_figures *);
-  /* Ends the work of the system's compiler, whose memory the search needs; may be NULL. */
+  /* Stops the C compiler when the search needs its memory; may be NULL. */
   void (*stop_compiler)(void *context);
   void *context;
-  /* Called with each state that was just stored; may be NULL. False: has seen enough
+  /* Called with each newly stored state; may be NULL. False ends the search
    * (SEARCH_ANSWERED). */
   bool (*visit)(void *visitor, const struct search_visited *);
   void *visitor;
-  const struct search_summary *summary; /* takes the place of `visit` in a parallel search */
+  const struct search_summary *summary; /* replaces `visit` in a parallel search */
   const struct search_terminal *terminal;
 };
 
-/* The figures, by what they are about. */
+/* The statistics, grouped by subject. */
 
 struct search_peaks {
   uint64_t stored, open; /* states */
-  uint64_t stack;        /* most levels of open states; 0: the order has no such stack */
+  uint64_t stack;        /* greatest depth of the stack; 0 if the order has none */
   uint64_t tree;         /* most states in the tree of open states, where one is kept */
 };
 
 struct search_forgetting {
-  bool is_used;       /* states may be forgotten; else the others are 0 */
-  uint64_t reached;   /* different states, as estimated where any was forgotten */
+  bool is_used;       /* states may be forgotten; otherwise all members are 0 */
+  uint64_t reached;   /* distinct states; an estimate if any were forgotten */
   uint64_t states;    /* that left memory */
-  uint64_t revisited; /* expansions of states that had been forgotten, as estimated */
-  bool once;          /* none of those, and `reached` is no estimate */
-  uint64_t uncounted; /* events that a first search did not count, as far as that is noticed */
-  uint64_t dropped;   /* of those that left, open ones, which were not expanded yet */
-  bool caches;        /* memory was short, and states went that may be reached again */
-  bool kept_known;    /* all was expanded, and what is stored waits for what never came */
-  uint64_t
-      full; /* of them those that stay anyway: too much leads there, or it cannot be told */
+  uint64_t revisited; /* expansions of forgotten states, estimated */
+  bool once;          /* no state was revisited, so `reached` is exact */
+  uint64_t uncounted; /* events that the first search is known to have missed */
+  uint64_t dropped;   /* forgotten while still open */
+  bool caches;        /* memory was short, so states that may be reached again were evicted */
+  /* the search is complete; the states still stored await predecessors that were never
+   * reached */
+  bool kept_known;
+  uint64_t full; /* of those, the ones whose predecessors are too many to count, or unknown */
 };
 
-struct search_first { /* of a first search, which counted */
+struct search_first { /* of the preliminary search that counts in-degrees */
   bool is_used;
-  bool is_whole; /* it saw everything */
-  bool is_pilot; /* it observed values instead, */
-  bool has_held; /* and no state since had others */
+  bool is_whole; /* it reached every state */
+  bool is_pilot; /* it inferred invariants instead of counting */
+  bool has_held; /* no later state violated them */
   uint64_t visited, events;
-  uint64_t bytes; /* of the counters, or the values */
+  uint64_t bytes; /* of the counters or the observed values */
   double seconds;
 };
 
@@ -296,26 +301,26 @@ struct search_sweep { /* of the sweep-line */
   uint64_t persistent, widest_class, rounds;
 };
 
-/* How it was found out which events of a state are enough, the cheapest first. */
+/* The strategies by which partial order reduction finds a reduced set, the cheapest first. */
 enum search_grade {
-  SEARCH_GRADE_ALONE,    /* steps that concern nobody else, ever */
+  SEARCH_GRADE_ALONE,    /* steps that are always independent of other processes */
   SEARCH_GRADE_CLUSTER,  /* all steps of some processes */
   SEARCH_GRADE_STUBBORN, /* some steps of some processes */
   SEARCH_GRADES
 };
 
-struct search_choice { /* of a reduction that chooses: states */
+struct search_choice { /* partial order reduction; the counts are of states */
   bool is_used;
-  uint64_t reduced[SEARCH_GRADES]; /* of which some events were left out */
-  uint64_t refused;                /* of which none was, for all that was chosen led back */
-  uint64_t untried;            /* where no grade was tried, for that had brought too little */
-  uint64_t left_out;           /* events, as far as they were fired to know */
-  bool stopped[SEARCH_GRADES]; /* it took more than it saved */
+  uint64_t reduced[SEARCH_GRADES]; /* in which some events were skipped */
+  uint64_t refused;                /* fully expanded because the proviso refused every set */
+  uint64_t untried;                /* in which the cost model tried no strategy */
+  uint64_t left_out;               /* skipped events, counted only if they were computed */
+  bool stopped[SEARCH_GRADES];     /* the strategy cost more than it saved */
 };
 
 struct search_levels { /* breadth-first only */
   bool known;
-  bool back_edges_known; /* the two figures about them: needs numbered states */
+  bool back_edges_known; /* the two back-edge counts need numbered states */
   uint64_t n, widest, back_edges, longest_back_edge;
   const uint64_t *width; /* n numbers, owned by the search_result; NULL in progress */
 };
@@ -332,10 +337,10 @@ struct search_figures {
   uint64_t visited;   /* expansions */
   uint64_t matched;   /* events that led to a stored state */
   uint64_t events;    /* followed: fired, and their successor looked up */
-  uint64_t deadlocks; /* states without events that are no proper ends */
+  uint64_t deadlocks; /* states without events that are not valid end states */
   uint64_t errors;    /* erroneous events and states, each occurrence */
   uint64_t depth;     /* longest path from an initial state that was followed, in events */
-  uint64_t nested;    /* expansions of the second search, where cycles are looked for */
+  uint64_t nested;    /* expansions by the nested search for cycles */
   double seconds;
   double expected_wrong_matches;
   struct search_peaks peak;
@@ -347,8 +352,8 @@ struct search_figures {
   struct search_memory memory;
 };
 
-/* How to reach the error: the initial state, then events; of a lasso, the last ones are a
- * cycle, which leads back to the state where it begins. */
+/* A counterexample: an initial state and a sequence of events. In a lasso, the last events form
+ * a cycle. */
 struct search_trail {
   uint32_t initial; /* TS_NONE: no trail was kept, or memory ran out before it was made */
   uint32_t n_events;
@@ -358,14 +363,15 @@ struct search_trail {
 
 struct search_error {
   enum search_error_kind kind;
-  uint32_t index; /* of a model error of either kind, and of an assertion that an event broke:
-                   * into shape->fault; else into shape->property; of a deadlock TS_NONE */
-  bool in_last_event; /* the last event is itself the error and may have no successor;
-                       * else the state that the trail reaches is */
+  /* into shape->fault for a model error or an assertion failed by an event; TS_NONE for a
+   * deadlock; otherwise into shape->property */
+  uint32_t index;
+  /* the last event is the error, and may have no successor; otherwise the last state is */
+  bool in_last_event;
   struct search_trail trail;
 };
 
-/* The states moved to another store. */
+/* A completed migration to another store. */
 struct search_move {
   const struct store_kind *to;
   uint64_t states; /* stored by then */
@@ -374,12 +380,12 @@ struct search_move {
 
 #define SEARCH_MOST_MOVES 4u
 
-/* What the states would take in a store, as the first ones show: bytes per state, and likely
- * between the least and the most. */
+/* The bytes per state that a store would need, extrapolated from the first states, with a
+ * likely range. */
 struct search_estimate {
   const struct store_kind *kind;
   double bytes, least, most;
-  uint64_t states; /* the first ones; all: it was measured */
+  uint64_t states; /* in the sample; if that is all of them, the value is exact */
 };
 
 #define SEARCH_MOST_ESTIMATES 8u
@@ -387,15 +393,15 @@ struct search_estimate {
 struct search_parallel { /* all 0: the search was sequential */
   uint32_t partitions, threads, ranks;
   uint64_t rounds;
-  uint64_t crossed;  /* events that were sent to another partition, */
-  uint64_t bytes;    /* and all bytes that were */
+  uint64_t crossed;  /* events sent to another partition */
+  uint64_t bytes;    /* sent to other partitions */
   uint64_t largest;  /* states in the largest partition */
-  uint64_t work;     /* expansions, and rows sent and received, by all partitions; */
-  uint64_t critical; /* the same of the busiest partition of each round */
+  uint64_t work;     /* expansions, and rows sent and received, by all partitions */
+  uint64_t critical; /* the same, counting only the busiest partition of each round */
 };
 
 struct search_result;
-/* What was estimated for a store; 0: nothing was. */
+/* The estimated bytes per state in a store, or 0 if there is no estimate. */
 double search_estimated(const struct search_result *, const struct store_kind *);
 
 struct search_result {
@@ -410,28 +416,28 @@ struct search_result {
   const struct store_kind *store; /* in use at the end */
   struct search_move move[SEARCH_MOST_MOVES];
   uint32_t n_moves;
-  struct search_estimate estimate[SEARCH_MOST_ESTIMATES]; /* the smallest first, for the states
-                                                           * found; made for a move, or after
-                                                           * memory has run out */
+  /* smallest first; made for a migration, or after memory ran out */
+  struct search_estimate estimate[SEARCH_MOST_ESTIMATES];
   uint32_t n_estimates;
-  long next_trail;                    /* its number, for search_trail_options */
-  uint32_t limit_fault;               /* with SEARCH_STEP_LIMIT: the fault that names it */
-  bool has_failed_event;              /* some event was an error without a successor */
-  bool cut_in_move;                   /* the last move lost states, and the search ended */
-  const struct store_kind *next_kind; /* memory ran out, and the states could have moved here,
-                                       * had there been room for that; or NULL */
-  uint64_t *truncated;                /* as in a batch (ts/abi.h), or NULL */
-  uint8_t *reached;                   /* a byte per statement that was done, or NULL */
-  uint8_t *endless;           /* the same: a sequence of steps without end passed there */
-  const char *internal_error; /* a sentence if the counterexample did not replay, which is
-                               * a fault of this program, or NULL; then inconclusive */
+  long next_trail;       /* number of the next trail for trails.write */
+  uint32_t limit_fault;  /* with SEARCH_STEP_LIMIT: the fault that names it */
+  bool has_failed_event; /* some event was an error without a successor */
+  bool cut_in_move;      /* the last migration lost states and ended the search */
+  /* the store that there was too little memory to migrate to; or NULL */
+  const struct store_kind *next_kind;
+  uint64_t *truncated; /* as in a batch (ts/abi.h), or NULL */
+  uint8_t *reached;    /* a byte per statement, set if it was executed */
+  uint8_t *endless;    /* likewise, set if a non-terminating sequence of steps passed it */
+  /* a message if the counterexample did not replay, which is a bug in Cairn and makes the
+   * verdict inconclusive; or NULL */
+  const char *internal_error;
   struct budget *budget;
   size_t truncated_bytes, level_bytes, trail_bytes; /* for search_result_free */
   uint32_t n_statements;
 };
 
-/* From struct search_checkpoint_options.write: writes all that the search needs to go on. What
- * fails is kept by the sink. */
+/* Writes everything needed to resume the search. Call it from search_checkpoint_options.write.
+ * Failures are recorded in the sink. */
 void search_save(struct search *, struct sink *);
 
 /* Save or load all members but the pointers. */
@@ -443,39 +449,37 @@ void search_parallel_pass(struct search_parallel *, struct sink *);
  */
 bool search_result_pass(struct search_result *, const struct ts_shape *, struct sink *);
 
-/* Always fills *result; running out of memory is a result. A counterexample has
- * been replayed. */
+/* Runs a search. Always fills *result, even if memory runs out; free it with
+ * search_result_free(). A counterexample has been checked by replaying it. */
 void search_run(const struct ts *, const struct search_options *, struct budget *,
                 struct search_result *);
-/* The same without estimating, where memory ran out, what other stores would have taken. */
+/* As search_run(), but does not estimate the sizes of other stores after memory has run out. */
 void search_run_once(const struct ts *, const struct search_options *, struct budget *,
                      struct search_result *);
 /* Frees the widths of the levels, which can be as large as the store was. */
 void search_result_trim(struct search_result *);
 void search_result_free(struct search_result *);
 
-/* Replays a trail from the initial state: calls `step` with each state in turn,
- * the first with edge NULL. False if an event is not enabled; step may stop the
- * replay by returning false (then the result is true). False as well if the
- * budget is exhausted. */
+/* Replays a trail, and calls `step` with each state in turn; the edge of the initial state is
+ * NULL. Returns false if an event is not enabled or the budget is exhausted. If `step` returns
+ * false, the replay stops and returns true. */
 bool search_replay(const struct ts *, const struct search_trail *, struct budget *,
                    bool (*step)(void *context, uint32_t n, const struct ts_edge *edge,
                                 const uint8_t *state, uint32_t length),
                    void *context);
 
-/* Whether a trail with a cycle can be gone, comes back to where the cycle begins, and the cycle
- * has all marks. */
+/* Whether a lasso can be replayed, and its cycle closes and has all acceptance marks. */
 bool search_trail_cycles(const struct ts *, const struct search_trail *, struct budget *);
 
 const char *search_verdict_name(enum search_verdict);     /* "verified" … */
 const char *search_guarantee_name(enum search_guarantee); /* "exact" … */
 const char *search_grade_name(enum search_grade);         /* "alone" … */
 const char *search_error_name(enum search_error_kind); /* as in the JSON: "model-error" … */
-/* What it is called that a state violates the property. */
+/* The kind of error for a state that violates the property. */
 enum search_error_kind search_property_error(const struct ts_property *);
-/* What a flaw is called, by its index. */
+/* The kind of error for the flaw with this index. */
 enum search_error_kind search_flaw_error(uint32_t index);
-/* What it is called that an event has a fault. */
+/* The kind of error for an event with a fault. */
 enum search_error_kind search_fault_error(const struct ts_shape *, const struct ts_edge *);
 const char *search_limit_text(enum search_limit); /* "the memory budget was reached" … */
 

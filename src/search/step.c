@@ -1,7 +1,8 @@
-/* step.c - firing a state, and asking the store about rows.
+/* step.c - fires a state, and submits rows to the store. See step.h.
  *
- * Every figure is counted when a row is answered, so that at any moment
- * stored + forgotten + matched = events with a successor + initial states answered.
+ * Rows are counted when they are answered, so that at any moment
+ *
+ *   stored + forgotten + matched = events with a successor + initial states answered.
  */
 #include "search/step.h"
 
@@ -12,7 +13,7 @@
 #include <assert.h>
 #include <string.h>
 
-/* Most loops here are over the few rows of one state, for which vector code costs more than it
+/* Most loops here run over the few rows of one state, where vector code costs more than it
  * saves. */
 #ifndef __clang__
 #pragma GCC optimize("no-tree-vectorize")
@@ -20,12 +21,12 @@
 
 #include "search/fire.h"
 
-/* Kept out of the functions that are called for every state. */
+/* Keeps rare cases out of the functions that run for every state. */
 #define STEP_APART __attribute__((noinline, cold))
 
 /* ---- firing ---- */
 
-/* The initial states from *cursor on. */
+/* Appends the initial states from the cursor on. True if not all fit. */
 static STEP_APART bool fire_root(struct worker *w, struct open *open) {
   const struct search *s = w->search;
   struct ts_batch *batch = &open->into->batch;
@@ -43,6 +44,7 @@ static STEP_APART bool fire_root(struct worker *w, struct open *open) {
   return which < s->shape->n_initial;
 }
 
+/* Fires the events from *cursor on, except for worker_skip(). True if not all fit. */
 static bool fire(struct worker *w, const struct open *open, struct ts_event *cursor) {
   const uint64_t *skip = worker_skip(w, open);
   const uint32_t from = open->into->batch.n;
@@ -52,9 +54,9 @@ static bool fire(struct worker *w, const struct open *open, struct ts_event *cur
   return more;
 }
 
-/* The same of a state that is taken up again. Where some of what was fired then found no place,
- * nobody knows any more what it was chosen from: nothing is left out, here and for what is
- * discovered by it. */
+/* Continues a partly expanded state. If the order had to discard some of its rows, the reduced
+ * set that they came from is unknown. Then no event is skipped, and OPEN_REDUCED keeps the
+ * secondary reduction from skipping any in the successors. */
 static bool fire_again(struct worker *w, struct open *open) {
   struct ts_batch *batch = &open->into->batch;
   uint32_t from = batch->n;
@@ -67,8 +69,8 @@ static bool fire_again(struct worker *w, struct open *open) {
   return more;
 }
 
-/* The same of a state of which nothing was fired: those that are enough, where that is tried,
- * with hashes then if there are no faults. */
+/* Starts to expand a state. If partial order reduction is tried, this fires a reduced set, and
+ * hashes the rows unless one has a fault. */
 static bool fire_first(struct worker *w, const struct open *open, struct ts_event *cursor) {
   if (w->reducer.chooses && worker_tries(w, open))
     return worker_fire_enough(w, open, cursor);
@@ -80,7 +82,8 @@ void step_ahead(struct worker *w, struct open *open) {
   struct rows *rows = open->into;
   struct worker_ahead *ahead = &w->ahead;
   ahead->cursor = (struct ts_event){0, 0};
-  if (w->reducer.asks_to_fire) { /* for now it does not know all that it will */
+  /* the store is not up to date, so the proviso cannot be checked */
+  if (w->reducer.asks_to_fire) {
     w->reducer.how = CHOOSE_NOT;
     ahead->more = fire(w, open, &ahead->cursor);
   } else {
@@ -96,7 +99,7 @@ void step_ahead(struct worker *w, struct open *open) {
   w->search->store_kind->prefetch(w->store, rows->hash, ahead->n);
 }
 
-/* The successors of a state from its cursor on. */
+/* step_fire() for a state other than the root, below the depth limit. */
 static bool fire_state(struct worker *w, struct open *open) {
   struct rows *rows = open->into;
   uint32_t from = rows->batch.n;
@@ -131,12 +134,12 @@ static bool fire_state(struct worker *w, struct open *open) {
   bool faults = worker_faults(&rows->batch, from) != TS_FINE;
   if (faults)
     worker_note_faults(w, open, from);
-  if (faults || w->reducer.how == CHOOSE_NOT) /* else they were hashed to choose among them */
+  if (faults || w->reducer.how == CHOOSE_NOT) /* otherwise worker_fire_reduced() hashed them */
     worker_hash(w, open, from);
   return more;
 }
 
-/* Whether a state is among rows [0, n), which the store has not been asked about yet. */
+/* Whether `row` equals one of rows [0, n), which have not been submitted to the store yet. */
 static bool is_waiting(const struct rows *rows, uint32_t n, uint32_t row) {
   const struct ts_edge *edge = rows->batch.edge;
   for (uint32_t i = 0; i < n; i++)
@@ -146,7 +149,7 @@ static bool is_waiting(const struct rows *rows, uint32_t n, uint32_t row) {
   return false;
 }
 
-/* Whether rows [from, n) hold a state that is new, or an event that is wrong. */
+/* Whether rows [from, n) hold a new state or a fault. */
 static bool leads_on(struct worker *w, const struct open *open, uint32_t from) {
   struct rows *rows = open->into;
   uint32_t n = rows->batch.n;
@@ -165,8 +168,9 @@ static bool leads_on(struct worker *w, const struct open *open, uint32_t from) {
   return false;
 }
 
-/* At the limit on depth: nothing is left out if all events lead to states that are known. Those
- * are events as all others; from the first batch on that leads on nothing is fired. */
+/* Fires a state at the depth limit. Events that lead to known states count as usual, and the
+ * search stays complete. The first batch with a new state or a fault is discarded, records
+ * SEARCH_MAX_DEPTH, and ends the expansion. */
 static STEP_APART bool look_deeper(struct worker *w, struct open *open) {
   struct rows *rows = open->into;
   uint32_t from = rows->batch.n;
@@ -183,7 +187,7 @@ static STEP_APART bool look_deeper(struct worker *w, struct open *open) {
   return more;
 }
 
-/* Says of rows [from, n) where they were reached from. */
+/* Sets the parent's number and reference in rows [from, n). */
 static inline void name_parent(struct rows *rows, uint32_t from, uint64_t number,
                                uint64_t name) {
   uint64_t *pred = rows->pred, *parent = rows->parent;
@@ -245,7 +249,7 @@ void step_check_deadlock(struct worker *w, struct open *open) {
   batch->n = 0;
 }
 
-/* ---- asking ---- */
+/* ---- submitting rows ---- */
 
 uint32_t step_guess(struct worker *w, struct open_range *range) {
   struct rows *rows = range->rows;
@@ -257,8 +261,8 @@ uint32_t step_guess(struct worker *w, struct open_range *range) {
   return i;
 }
 
-/* Lets the watches hear of rows [from, to) of the range; returns the first row for which there
- * was no memory, even after a move. */
+/* Passes rows [from, to) of the range to the watches. Returns the first row for which memory
+ * ran out even after a migration, or `to`. */
 static uint32_t tell(struct worker *w, struct open_range *range, uint32_t from, uint32_t to) {
   struct watches *watches = &w->watches;
   bool put = range->ask == OPEN_PUT;
@@ -276,7 +280,8 @@ static uint32_t tell(struct worker *w, struct open_range *range, uint32_t from, 
   return least;
 }
 
-/* Of the new states among rows [from, to), until an error ends the search. */
+/* Checks the properties of the new states among rows [from, to), until an error ends the
+ * search. */
 static void check_states(struct worker *w, const struct open_range *range, uint32_t from,
                          uint32_t to) {
   const struct rows *rows = range->rows;
@@ -290,8 +295,8 @@ static void check_states(struct worker *w, const struct open_range *range, uint3
   }
 }
 
-/* Rows [from, to) of the range are answered: counts them, checks new states, lets the watches
- * hear. Returns the first row that a watch has no memory for. */
+/* Counts the answered rows [from, to), checks the new states and notifies the watches. Returns
+ * the first row for which a watch ran out of memory, or `to`. */
 static uint32_t settle(struct worker *w, struct open_range *range, uint32_t from, uint32_t to) {
   struct search *s = w->search;
   struct search_figures *figures = &w->figures;
@@ -313,7 +318,8 @@ static uint32_t settle(struct worker *w, struct open_range *range, uint32_t from
   return w->watches.hear & WATCH_ANSWERED ? tell(w, range, from, to) : to;
 }
 
-/* How many states may still be stored: one if another had to go for it, or none. */
+/* How many more states may be stored, under the state limit and the size of the cache. A full
+ * cache evicts a state if it can, to allow one more. */
 static uint64_t room_for(struct worker *w) {
   const struct search_options *options = w->search->options;
   uint64_t states = options->limit.states == 0 ? UINT64_MAX : options->limit.states;
@@ -324,7 +330,8 @@ static uint64_t room_for(struct worker *w) {
   return room < states - stored ? room : states - stored;
 }
 
-/* Answers rows from this one on, as far as there is room; returns the first not answered. */
+/* Puts rows [at, end), or only looks them up if the capacity is 0. Returns the first row that
+ * was not answered. */
 static uint32_t put_some(struct worker *w, struct rows *rows, uint32_t at, uint32_t end,
                          uint64_t room) {
   const struct store_kind *kind = w->search->store_kind;
@@ -336,7 +343,8 @@ static uint32_t put_some(struct worker *w, struct rows *rows, uint32_t at, uint3
   return rows->answer[at] == STORE_OLD ? end : at;
 }
 
-/* Puts as many rows as may be stored; after that, rows only match. */
+/* Puts the rows of a range, migrating or forgetting when the store is full. Once no more states
+ * may be stored, the first new row ends the search. */
 static void put(struct worker *w, struct open_range *range) {
   struct search *s = w->search;
   struct rows *rows = range->rows;
@@ -365,7 +373,7 @@ static void put(struct worker *w, struct open_range *range) {
   range->to = at;
 }
 
-/* Looks rows up. Those that are there are counted, the others come again. */
+/* Looks rows up and counts the stored ones. The order submits the others again later. */
 static void look(struct worker *w, struct open_range *range) {
   const struct store_kind *kind = w->search->store_kind;
   struct rows *rows = range->rows;
@@ -388,7 +396,7 @@ static void look(struct worker *w, struct open_range *range) {
     search_limit(w->search, SEARCH_MEMORY);
 }
 
-/* The first row that was not there is put, unless the search has to stop. */
+/* Puts the first new row, unless the search has to stop. */
 static void put_first(struct worker *w, struct open_range *range) {
   uint32_t first = range->first;
   struct open_range one = {range->rows, first, first + 1, OPEN_PUT, .depth = range->depth};

@@ -1,32 +1,35 @@
-/* step.h - what every engine is made of: firing a state, and asking the store about rows.
+/* step.h - the steps that engines are built from: firing a state, and submitting rows to the
+ * store.
  *
- * Every event is counted here when its row is answered, new states are checked against the
- * properties, and the watches are told. Room for states is made here as well, by forgetting or
- * by moving to a smaller store.
+ * When a row is answered, its event is counted, a new state is checked against the properties,
+ * and the watches are notified. If the store is full, space is made by forgetting states or by
+ * migrating to a more compact store.
  */
 #ifndef CAIRN_SEARCH_STEP_H
 #define CAIRN_SEARCH_STEP_H
 
 #include "search/core.h"
 
-/* Appends to open->into the successors of an open state, or of the root the initial states,
- * from its cursor on: hashed, with faults noted and rows without a state left out. True: there
- * are more than fit, and open->cursor says where to go on. */
+/* Appends to open->into the successors of an open state from its cursor on, or the initial
+ * states if it is the root. The rows are hashed, faults are recorded, and rows without a state
+ * are removed. Returns true if not all fit; open->cursor is then the next event. */
 bool step_fire(struct worker *, struct open *);
 
-/* Fires a state that is not stored yet, into an empty batch. If it does come next, it is fired
- * with `ahead` set, and nothing happens twice; what is wrong is noted then. */
+/* Speculatively fires a state that is not stored yet, into an empty batch. If it does come
+ * next, step_fire() is called with `ahead` set, reuses the rows, and only then records
+ * errors. */
 void step_ahead(struct worker *, struct open *);
 
-/* Only looks whether an open state is a deadlock, and notes it. Its batch is empty then. */
+/* Only checks whether an open state is a deadlock, and records that. Leaves its batch empty. */
 void step_check_deadlock(struct worker *, struct open *);
 
-/* Puts the rows of a range, or looks them up, by range->ask. Where a limit was hit, or at PASS,
- * the range is cut after the last row answered; of FIRST before the row that is not stored. */
+/* Puts or looks up the rows of a range, as range->request says. At a limit, and with
+ * OPEN_SKIP_OLD, the range is cut after the last answered row. With OPEN_FIRST it is cut before
+ * the first new row if that could not be stored. */
 void step_ask(struct worker *, struct open_range *);
 
-/* Before PASS and FIRST: the row of the range that is most likely the first that is not there,
- * or range->to. Then the range is to be asked about before anything else happens. */
+/* For OPEN_SKIP_OLD and OPEN_FIRST: returns the row that is probably the first new one, or
+ * range->to. The store must not change before step_submit() is called for the range. */
 uint32_t step_guess(struct worker *, struct open_range *);
 
 #endif

@@ -1,6 +1,7 @@
-/* stop.c - the limit that a search ran into, which ends it.
+/* stop.c - records the limit that ends a search.
  *
- * Apart from limits.c, which looks for limits: whoever runs out of something says so here.
+ * Every part that runs out of a resource calls this, so it is kept apart from limits.c, which
+ * depends on those parts.
  */
 #include "search/core.h"
 

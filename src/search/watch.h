@@ -1,11 +1,11 @@
-/* watch.h - what whoever wants to know of a search is told.
+/* watch.h - observers of a search.
  *
- * The tree of open states, the list of parents, counters and tests are watches: each says what
- * it hears, and is called by the step (step.c), in the order in which they were added. So an
- * engine or an order need not know who listens.
+ * The tree of open states, the parent links, counters and tests are watches. Each declares the
+ * events that it subscribes to, and step.c calls the watches in the order in which they were
+ * added. Engines and orders therefore need not know about them.
  *
- * Closings are known where a tree of open states is kept: a search of which some watch hears
- * them keeps one.
+ * Only the tree of open states knows when a state is closed, so a search keeps one if any watch
+ * subscribes to WATCH_CLOSED.
  */
 #ifndef CAIRN_SEARCH_WATCH_H
 #define CAIRN_SEARCH_WATCH_H
@@ -22,15 +22,15 @@ enum watch_hears {
 };
 
 struct watch {
-  unsigned hears; /* of what follows; the other functions are not called */
+  unsigned hears; /* enum watch_event; the other callbacks are not called */
   void *context;
 
-  /* Rows [from, n) of open->into are successors of `open`, or of the root the initial states;
-   * not `more`: the last ones. False if memory ran out. */
+  /* Rows [from, n) of open->into are successors of `open`, or initial states if it is the root.
+   * They are the last ones unless `more` is set. False if memory ran out. */
   bool (*fired)(void *context, const struct open *, uint32_t from, bool more);
-  /* Rows [from, to) were put and answered, or (not `put`) looked up: then those that are not
-   * STORE_OLD come again. Returns the first row for which memory ran out, or `to`; may be
-   * called again for the rest when there is more. */
+  /* Rows [from, to) were put, or only looked up if `put` is false; in that case the rows that
+   * are not STORE_OLD are submitted again later. Returns the first row for which memory ran
+   * out, or `to`. It may be called again for the rest once memory was freed. */
   uint32_t (*answered)(void *context, struct rows *, uint32_t from, uint32_t to, bool put);
   /* All events of the state with this number were fired and their targets looked up. */
   bool (*closed)(void *context, uint64_t number);
@@ -41,7 +41,7 @@ enum { WATCH_MOST = 4 };
 struct watches {
   struct watch at[WATCH_MOST];
   uint32_t n;
-  unsigned hear; /* what any of them hears */
+  unsigned hear; /* the union of their subscriptions */
 };
 
 static inline void watches_add(struct watches *watches, struct watch watch) {
@@ -50,7 +50,7 @@ static inline void watches_add(struct watches *watches, struct watch watch) {
   watches->hear |= watch.hears;
 }
 
-/* The watch with this context is told no more. */
+/* Removes the watches with this context. */
 static inline void watches_remove(struct watches *watches, const void *context) {
   struct watches old = *watches;
   *watches = (struct watches){0};

@@ -3,9 +3,9 @@
 
 #include "search/frontier/frontier.h"
 
-/* Whether what is put off may matter: not where there is nothing to find but deadlocks. What
- * is chosen in a product, chosen it must be for every state of the claim (docs/methods/por.md).
- */
+/* Whether the ignoring problem matters. It does not if only deadlocks can be found. In a
+ * product with a claim, a model state must get the same reduced set for every state of the
+ * claim, so these provisos are not used (docs/methods/por.md). */
 static bool may_ignore(const struct reduction_kind *kind, const struct ts_shape *shape) {
   return !((kind->traits & REDUCTION_CHOOSES) && shape->product_of != NULL) &&
          (shape->n_faults > 0 || shape->n_properties > 0 || ts_notes(shape)->n_statements > 0);

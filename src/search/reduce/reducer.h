@@ -7,40 +7,41 @@
 #include "search/reduce/proviso/stack_proviso.h"
 #include "search/reduce/reduce.h"
 
-/* How a state was fired with a reduction that chooses. */
+/* The outcome of partial order reduction in one state. */
 enum choose_how {
-  CHOOSE_NOT,  /* it was not tried, for of late it brought too little */
-  CHOOSE_ALL,  /* nothing could be left out */
-  CHOOSE_REST, /* something could, but all that was chosen leads back: the rest was fired too */
-  CHOOSE_LEFT  /* + the grade: some events were left out */
+  CHOOSE_NOT,  /* the cost model did not try it */
+  CHOOSE_ALL,  /* no event could be skipped */
+  CHOOSE_REST, /* the proviso refused every reduced set, so all events were fired */
+  CHOOSE_LEFT  /* plus the strategy: some events were skipped */
 };
 
 struct reducer {
   const struct reduction_kind *kind, *beside_kind;
   struct reduction *reduction; /* or NULL */
   struct reduction *beside;    /* applied to what partial order reduction leaves; or NULL */
-  bool puts_in_order;          /* events are needed in another order than they are fired in */
-  bool tells_fired;            /* a reduction has to be told what was fired */
+  bool puts_in_order;          /* events must be sorted by the rank of their actions */
+  bool tells_fired;            /* a reduction needs to see the fired rows */
   bool chooses;                /* partial order reduction is on; the rest is its state */
   bool may_ignore;             /* postponed events may matter, so a proviso is needed */
   bool chooses_same;           /* a state always gets the same reduced set, or all its events */
-  bool asks_to_fire;           /* the proviso asks the store */
+  bool asks_to_fire;           /* the proviso looks successors up in the store */
   bool leads_onward;           /* the last reduced set satisfies the queue proviso */
   /* In a partition: successors of this state that are known not to satisfy the proviso, as a
    * set of reducer_bit(). 0: the state is fired for the first time. */
   uint64_t refused;
-  struct onward onward;   /* the queue proviso */
-  struct streaks streaks; /* the stack proviso */
+  struct onward onward;
+  struct streaks streaks;
   const uint64_t *spared; /* worker_skip() of the state that is being expanded */
-  uint32_t how;           /* enum choose_how, of the state that was expanded last */
-  struct worth worth;     /* the cost model */
+  uint32_t how;           /* enum por_outcome of the last expanded state */
+  struct worth worth;
 };
 
+/* The bit that stands for a state in a one-word Bloom filter. */
 static inline uint64_t reducer_bit(uint64_t raw_hash) {
   return UINT64_C(1) << (raw_hash >> 58);
 }
 
-/* Whether the queue proviso distinguishes stored states by their enum onward_mark. */
+/* Whether the queue proviso distinguishes stored states by their enum queue_proviso_mark. */
 bool reducer_uses_marks(const struct ts_shape *, const struct search_options *);
 /* Opens the reductions that the options name. False if the budget is exhausted. */
 bool reducer_open(struct reducer *, const struct ts_shape *, const struct search_options *,

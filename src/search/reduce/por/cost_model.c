@@ -1,9 +1,9 @@
-/* cost_model.c - measuring grades. See cost_model.h.
+/* cost_model.c - weighs the savings of each strategy against its cost. See cost_model.h.
  *
- * The unit is an event: fired, hashed and looked up, it takes as long as some hundred looks at
- * steps of processes. A state that was left out and stays away takes more with it: all that can
- * be reached only from there. How much more cannot be known; a small number keeps the reduction
- * where it is of use, on the models of docs/benchmarks/reductions.md.
+ * The unit is an event. Firing, hashing and looking up one takes about as long as examining a
+ * hundred steps of processes. A skipped state that stays unreached also saves all states that
+ * are reachable only through it. Their number is unknown; the small constants below keep the
+ * reduction on where it helps, on the models of docs/benchmarks/reductions.md.
  */
 #include "search/reduce/por/cost_model.h"
 
@@ -12,24 +12,25 @@
 #include <string.h>
 
 enum {
-  LATE = 8192,          /* tries that count as late */
-  FIRST_JUDGE = 16384,  /* states; then each time they are four times as many, */
-  NEXT_JUDGE = 1 << 22, /* or there are this many more */
-  FEW_NOTES = 2048,     /* this many states before it is judged make a note more necessary */
-  DEAR = 1 << 24,       /* looks at steps after which it is judged earlier */
-  EVENT = 110,          /* looks at steps that take as long as an event */
-  OFTEN = 32,           /* one try of this many leaves something out */
-  STATES = 10,          /* that stay away with one that does; */
-  STATES_FEW = 4,       /* of those that only a stubborn set leaves out; */
-  LEAST_LOST = 3,       /* ends of walks, where fewer are missed: see may_pay */
-  SELDOM = 10,          /* so many times more, if it is seldom that one is left out, */
-  CHEAP = EVENT / 2,    /* and so many looks at steps for each state are taken then */
-  TIMES_LESS = 16       /* so much rarer than at first samples may become */
+  LATE = 8192,          /* counts are halved when they reach this */
+  FIRST_JUDGE = 16384,  /* states; later judgements follow at four times as many, */
+  NEXT_JUDGE = 1 << 22, /* or after this many more */
+  /* one more note is required per this many states before the first judgement */
+  FEW_NOTES = 2048,
+  DEAR = 1 << 24,    /* examined steps that force an early judgement */
+  EVENT = 110,       /* examined steps that take as long as an event */
+  OFTEN = 32,        /* success in fewer than one of this many tries is rare */
+  STATES = 10,       /* states saved for each skipped state that stays unreached */
+  STATES_FEW = 4,    /* the same for stubborn sets */
+  LEAST_LOST = 3,    /* unreached ends of walks that may_pay() assumes at least */
+  SELDOM = 10,       /* factor on the states saved if success is rare */
+  CHEAP = EVENT / 2, /* examined steps per state that are tolerated if success is rare */
+  TIMES_LESS = 16    /* the sampling interval grows by at most this factor */
 };
 
-/* What is left of the weight of a note each time the grades are judged. The notes of one time
- * are too few: asked again and again they would stop each grade at last by bad luck, and then
- * most of what it has cut off so far is reached after all. */
+/* The weight that a note keeps at each judgement. The notes of one period are too few: repeated
+ * tests would eventually stop every strategy by chance, and most of the states that it had cut
+ * off would then be reached after all. */
 static const double FADING = 0.75;
 
 void worth_open(struct worth *w, const struct search_reduce_options *options) {
@@ -112,10 +113,10 @@ static double events_of_a_state(const struct worth *w) {
   return w->full_states == 0 ? 2 : (double)w->full_events / (double)w->full_states;
 }
 
-/* Whether what a grade has saved is worth what it took. What it leaves out seldom may be what
- * matters: a few choices can cut off a third of all states, each of which is reached by some
- * other way as long as it is. So it has to be dear before it is asked whether that pays. Where
- * it guesses, events that it leaves out are not fired at all; else they are not looked up. */
+/* Whether a strategy has saved more than it cost. Rare successes can matter: a few reduced sets
+ * may cut off a third of all states. A rarely successful strategy is therefore judged only if
+ * it is expensive. Events that the local strategy skips are never fired; the other strategies
+ * save only their lookup. */
 static bool pays(const struct worth *w, enum search_grade grade) {
   const struct worth_grade *g = &w->grade[grade];
   bool seldom = g->won * OFTEN < g->tried;
@@ -133,11 +134,11 @@ static bool pays(const struct worth *w, enum search_grade grade) {
   return saved * EVENT >= (double)g->work;
 }
 
-/* Whether it may pay by the part of all states that is visited, as far as walks tell. They end
- * near to where the search is, and say nothing of what was cut off before it came there; so
- * what they miss counts several times, and as few as they are, the next one may miss, too: of a
- * kind that is met not once in n draws, up to 3 / n may be there (95 %, the "rule of three").
- * What is not visited is shared out by how many events each grade left out, `left` in all. */
+/* Whether a strategy may pay, judging by the fraction of all states that the walks show to be
+ * visited. Walks end near the search and say nothing about what was cut off earlier, so each
+ * miss counts several times. They are also few: an outcome that is absent from n samples may
+ * have a probability of up to 3 / n (the "rule of three", at 95 %). The unvisited states are
+ * credited to the strategies in proportion to their skipped events, `skipped` in all. */
 static bool may_pay(const struct worth *w, enum search_grade grade, uint64_t left) {
   const struct worth_grade *g = &w->grade[grade];
   if (w->walks < WORTH_WALKS / 4 || g->noted < w->few_notes || g->won * OFTEN < g->tried ||
@@ -151,8 +152,8 @@ static bool may_pay(const struct worth *w, enum search_grade grade, uint64_t lef
   return saved * EVENT >= (double)g->work;
 }
 
-/* Whether it pays by what walks miss, taken as it is: nearly all that the grade left out stays
- * away, and so much with it that `pays` thinks too little of it. */
+/* Whether a strategy pays even if the misses of the walks are taken at face value. If most
+ * skipped states stay unreached, they may cut off far more than pays() assumes. */
 static bool cuts_off_much(const struct worth *w, enum search_grade grade, uint64_t left) {
   const struct worth_grade *g = &w->grade[grade];
   if (w->walks < WORTH_WALKS / 4 || g->noted < w->few_notes || 4 * g->absent < 3 * g->noted ||
@@ -163,6 +164,7 @@ static bool cuts_off_much(const struct worth *w, enum search_grade grade, uint64
          (double)g->work;
 }
 
+/* Stops the strategies that do not pay, and begins the next period. */
 static void judge(struct worth *w) {
   uint64_t left = 0;
   for (uint32_t i = 0; i < SEARCH_GRADES; i++)
