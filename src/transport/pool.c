@@ -23,7 +23,7 @@ struct slot {               /* job i and thread i */
   double seconds;           /* that it took then */
   struct pool *pool;
   pthread_t thread;
-  char apart[96]; /* from the next one's cache line */
+  char apart[96]; /* padding against false sharing */
 };
 
 struct pool {
@@ -100,7 +100,7 @@ void pool_close(struct pool *pool) {
   budget_free(pool->budget, BUDGET_OTHER, pool, pool_bytes(pool->jobs));
 }
 
-/* Waits until a counter has reached `least`; returns its value. */
+/* Waits until a counter has reached `target`; returns its value. */
 static uint64_t await(struct pool *pool, _Atomic uint64_t *counter, uint64_t least,
                       pthread_cond_t *raised) {
   const double end = clock_now() + SPIN_SECONDS;

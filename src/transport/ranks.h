@@ -14,7 +14,7 @@
 struct ranks {
   uint32_t me, n;
   uint32_t on_host; /* ranks that share this one's memory, itself included */
-  /* Starts to send `bytes` to another rank, and to receive at most `room` bytes from it. */
+  /* Starts to send `bytes` to another rank, and to receive at most `capacity` bytes from it. */
   void (*swap)(struct ranks *, uint32_t other, const void *out, size_t bytes, void *in,
                size_t room);
   /* Waits until the last message from that rank is there. May be called again. */

@@ -54,7 +54,8 @@ void transport_exchange(struct transport *t) {
   if (t->ranks != NULL) {
     t->ranks->finish(t->ranks);
     for (uint32_t k = 1; k < t->n; k++) {
-      const uint32_t other = (t->first + t->n - k) % t->n; /* who needs it first comes first */
+      /* in the order in which they need it */
+      const uint32_t other = (t->first + t->n - k) % t->n;
       const struct box *out = box_at(t, t->side, t->first, other);
       t->ranks->swap(t->ranks, other, out, sizeof *out + out->used,
                      box_at(t, RECEIVED, t->first, other), sizeof *out + t->room);

@@ -15,7 +15,7 @@
 
 struct box {
   uint64_t used;  /* bytes of `data` */
-  uint8_t data[]; /* transport.room bytes, and BOX_SLACK more that may be read or written */
+  uint8_t data[]; /* transport.capacity bytes, and BOX_SLACK more that may be read or written */
 };
 
 enum { BOX_SLACK = 16 };
@@ -35,7 +35,8 @@ struct transport {
  * exhausted; transport_merge() and transport_close() work even then. */
 bool transport_open(struct transport *, uint32_t n, struct pool_threads, struct ranks *,
                     struct budget *);
-/* Makes empty boxes. `room` must be the same in all ranks. False if the budget is exhausted. */
+/* Makes empty boxes. `capacity` must be the same in all ranks. False if the budget is
+ * exhausted. */
 bool transport_make_boxes(struct transport *, size_t room);
 void transport_close(struct transport *);
 

@@ -2,10 +2,11 @@
  *
  * Evangelista and Kristensen, "Search-order independent state caching", section 4.2. Each
  * partition has its own tree of open states and its own cache. A state that was first reached
- * from another partition is a root there, and one of two schemes keeps the search finite:
- *   - SEARCH_PIN: the root gets a reference that is never taken away.
+ * from another partition is a root there, and one of two schemes ensures termination:
+ *
+ *   - SEARCH_PIN: the root gets a reference that is never released.
  *   - SEARCH_UNREF: its predecessor gets a reference. When the root leaves the tree, a message
- * to take that away is queued, and sent once some partition is short of states to evict.
+ *     to release it is queued, and sent once some partition is short of states to evict.
  */
 #include "search/parallel/team.h"
 #include "search/tree/tree.h"
@@ -31,8 +32,8 @@ void caching_open(struct partition *p) {
   p->at.room = p->at.most = UINT64_MAX;
 }
 
-/* As long as all that arrives fits, nothing is evicted. Then each partition has room for its
- * tree and an equal part of what the trees leave. */
+/* The partition's share of the cache size. Nothing is evicted while all arriving rows fit.
+ * After that, each partition gets space for its tree and an equal part of the remainder. */
 static uint64_t share_of_size(const struct partition *p) {
   const struct team *t = p->team;
   const uint64_t size = t->whole.options->forget.cache_size, n = t->transport.n;

@@ -1,14 +1,15 @@
-/* figures.c - adds up the figures of all partitions, and what else they have noted. */
+/* figures.c - combines the statistics, summaries and coverage of all partitions. */
 #include "search/parallel/team.h"
 
 #include "base/array.h"
 
 #include <string.h>
 
+/* What each partition contributes. */
 struct report {
   struct search_figures figures;
   uint64_t found, lost;
-  uint32_t store, next; /* kinds, by index + 1; 0: the first one of the options, and none */
+  uint32_t store, next; /* index + 1 of each kind; 0: the initial store, and none */
 };
 
 size_t figures_report_bytes(void) {
@@ -71,8 +72,8 @@ static void add(struct search_figures *sum, const struct search_figures *f, uint
   add_usage(&sum->memory.store, &f->memory.store, n);
 }
 
-/* The states found since the last level began are one more level. Only the last can be empty.
- */
+/* The states found since the last level began count as one more level. Only that can be
+ * empty. */
 static uint64_t width_of(const struct team *t, uint64_t level) {
   const uint64_t end = level < t->n_ends ? t->level_end[level] : t->worker.found;
   return end - (level == 0 ? 0 : t->level_end[level - 1]);
@@ -148,7 +149,7 @@ void figures_merge_summaries(struct team *t) {
   }
 }
 
-/* Of the values that an assignment cut, that of the first partition counts. */
+/* For each assignment that truncated a value, the lowest partition's value is reported. */
 static void merge_truncations(struct team *t) {
   const struct transport *transport = &t->transport;
   const struct search_result *result = t->whole.result;
@@ -173,7 +174,7 @@ static void merge_statements(struct team *t) {
   transport_merge(&t->transport, result->endless, result->n_statements);
 }
 
-/* The ends of levels become their widths, which the result takes over. */
+/* Converts the ends of the levels to widths, and transfers the array to the result. */
 static void hand_over_widths(struct team *t) {
   if (!t->worker.figures.level.known || t->level_end == NULL)
     return;

@@ -1,10 +1,10 @@
-/* lineage.c - a log of parents, coded by differences. See lineage.h.
+/* lineage.c - a delta-coded log of parent links. See lineage.h.
  *
- * Rows arrive in runs from one sender, in which parents ascend in small steps. An entry is a
- * byte with that step in its high half and nth in its low half. ESCAPE in a half means that
- * numbers of seven bits per byte follow: for the parent either twice the step, or twice the
- * partition plus one and then the parent itself. Each block starts with the second form, so
- * that a lookup decodes one block at most.
+ * Rows arrive in runs from one sender, in which the parents' numbers increase in small steps.
+ * An entry is a byte with that step in its high nibble and nth in its low nibble. ESCAPE in a
+ * nibble means that varints follow: for the parent, either twice the step, or twice the
+ * partition plus one and then the parent itself. Each block starts with the second form, so a
+ * lookup decodes at most one block.
  */
 #include "search/parallel/lineage.h"
 
@@ -32,7 +32,7 @@ static uint64_t take_number(const uint8_t **at) {
   }
 }
 
-/* Grows by an eighth: near the end of the budget, half as much again would be too much. */
+/* Grows by only an eighth, because a larger step would fail near the end of the budget. */
 static bool reserve(struct lineage *l, uint32_t states) {
   const uint64_t needed = l->used + (uint64_t)states * MOST_BYTES;
   if (needed > l->room) {
@@ -91,7 +91,7 @@ bool lineage_add(struct lineage *l, const struct rows *rows, uint32_t from, uint
   while (from < to) {
     uint32_t n = 0;
     for (const uint32_t end = to - from < PIECE ? to : from + PIECE; from < end; from++) {
-      fresh[n] = from; /* without a branch: it could not be predicted */
+      fresh[n] = from; /* branch-free, because the answer is unpredictable */
       n += rows->answer[from];
     }
     add_listed(l, rows, fresh, n);

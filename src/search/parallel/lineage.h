@@ -15,7 +15,7 @@ struct lineage_step {
 
 struct lineage {
   uint64_t n;               /* states */
-  struct lineage_step last; /* of the last one */
+  struct lineage_step last; /* the last entry */
   uint8_t *code;
   uint64_t used, room;
   uint64_t *block; /* where in `code` each block of states begins */
@@ -27,7 +27,7 @@ struct lineage {
  * holds the partition and nth. False, and nothing is added, if the budget is exhausted. */
 bool lineage_add(struct lineage *, const struct rows *, uint32_t from, uint32_t to);
 struct lineage_step lineage_get(const struct lineage *, uint64_t number);
-/* Saves it, or loads it into an empty one. False if memory ran out or the sink refused. */
+/* Saves the log, or loads it into an empty one. False if memory ran out or the sink refused. */
 bool lineage_pass(struct lineage *, struct sink *);
 void lineage_free(struct lineage *);
 

@@ -1,12 +1,12 @@
 /* locality.c - partition functions that hash only some bytes of a state, chosen from a sample.
  *
- * A cache gains if few events cross partitions. The bytes that events change least often are
- * taken one by one, until both halves of the sample, the first states and deep ones, are spread
- * evenly. Bytes that hardly ever change would keep one partition busy while the others wait, so
- * more are taken until they do.
+ * State caching works better if few events cross partitions. The bytes that events change least
+ * often are selected one by one, until both halves of the sample, the first states and deep
+ * ones, are spread evenly. Bytes that hardly ever change would keep one partition busy while
+ * the others wait, so more are selected until they change often enough.
  *
- * `tree` keeps each value of a half of the state in every partition where it occurs. If the
- * half with more values decides the owner, only the other one is repeated.
+ * The `tree` store keeps each value of a half of the state in every partition where it occurs.
+ * If the half with more values decides the owner, only the other half is duplicated.
  */
 #include "search/parallel/team.h"
 
@@ -16,19 +16,20 @@
 
 enum {
   SAMPLE = 4096, /* states */
-  EACH = 16,     /* of them for each partition at least, or the whole state is hashed */
+  EACH = 16,     /* sampled states needed per partition; else the whole state is hashed */
   MIXING = 5,    /* the bytes change at least once in this many events */
   MOST_TRIES = 256
 };
 
-/* A half has far more values in a large search than in the sample, so it evens out. */
+/* The tolerated imbalance. A half has far more values in a large search than in the sample, so
+ * it evens out. */
 static const double EVEN = 1.0 / 3, EVEN_HALF = 1;
 
 struct choice {
   struct team *team;
   struct partition *partition; /* whose rows are used */
   struct ts_batch sample;
-  uint32_t *changes; /* by byte; 0: never, or it was taken */
+  uint32_t *changes; /* by byte; 0 if it never changes or is already selected */
   uint64_t *key;     /* by state of the sample */
   uint64_t events;
   uint32_t *load; /* by partition */
@@ -55,7 +56,8 @@ static void count_changes(struct choice *c) {
   }
 }
 
-/* Whether no partition gets more of states [from, to) than the mean and this fraction of it. */
+/* Whether no partition gets more of states [from, to) than the mean plus the fraction `above`
+ * of it. */
 static bool spreads(const struct choice *c, uint32_t from, uint32_t to, double above) {
   const uint32_t n = c->team->transport.n;
   uint32_t most = 0;
@@ -66,7 +68,7 @@ static bool spreads(const struct choice *c, uint32_t from, uint32_t to, double a
     most = load > most ? load : most;
   }
   const double mean = (double)(to - from) / n;
-  return most <= mean + fmax(mean * above, 3 * sqrt(mean)); /* or what chance explains */
+  return most <= mean + fmax(mean * above, 3 * sqrt(mean)); /* or three standard deviations */
 }
 
 static bool is_even(const struct choice *c) {
@@ -100,7 +102,7 @@ static bool take_larger_half(struct choice *c) {
   return spreads(c, 0, c->sample.n, EVEN_HALF);
 }
 
-/* False: no small set of bytes spreads the sample. */
+/* Sets the mask to rarely changing bytes. False if no small set of bytes spreads the sample. */
 static bool take_bytes(struct choice *c) {
   uint64_t changes = 0;
   count_changes(c);

@@ -1,9 +1,10 @@
-/* owcty.c - accepting cycles in a parallel search.
+/* owcty.c - finds accepting cycles in a parallel search.
  *
- * The algorithm of cycles/owcty.c, as passes of several rounds each (sweep.h). If the set does
- * not become empty, one more pass gives each of its states a predecessor: the source of an
- * accepting arc where the pass begins, and elsewhere the state from which it was reached first.
- * Links of the second kind alone form no cycle, so going backwards ends in an accepting one.
+ * This is the algorithm of cycles/owcty.c, in passes of several rounds each (sweep.h). If the
+ * set does not become empty, one more pass gives each of its states a predecessor. That is the
+ * source of an accepting arc for the states where the pass begins, and otherwise the state from
+ * which it was first reached. Links of the second kind alone form no cycle, so following the
+ * links backwards ends in an accepting cycle.
  */
 #include "search/parallel/sweep.h"
 
@@ -16,7 +17,7 @@ static void run_pass(struct team *t, team_job *begin) {
   }
 }
 
-/* Returns the size of the stable set. */
+/* Alternates reachability and elimination until the set is stable. Returns its size. */
 static uint64_t narrow(struct team *t) {
   uint64_t left = t->sum.level_end, before = UINT64_MAX;
   while (left > 0 && left < before && !t->stop) {
@@ -35,7 +36,7 @@ struct link {
   uint64_t again;
 };
 
-/* Collective. */
+/* Collective: the predecessor of a state, as sweep_link() gives it. */
 static struct link link_of(struct team *t, struct lineage_step state) {
   struct partition *p = team_partition(t, state.partition);
   struct link link = {0};
@@ -47,7 +48,8 @@ static struct link link_of(struct team *t, struct lineage_step state) {
   return link;
 }
 
-/* Collective: from a state of the set in this partition to one on a cycle. */
+/* Collective: follows the links from a state of the set in this partition, and returns a state
+ * on a cycle. */
 static struct lineage_step find_cycle(struct team *t, uint32_t partition) {
   const struct partition *p = team_partition(t, partition);
   uint64_t first = p == NULL ? 0 : sweep_first(p);
@@ -62,7 +64,8 @@ static struct lineage_step find_cycle(struct team *t, uint32_t partition) {
   return at;
 }
 
-/* Collective: the number of events of the cycle, which are written before `end` unless NULL. */
+/* Collective: returns the length of the cycle. Unless `end` is NULL, writes its events so that
+ * they end there. */
 static uint64_t go_round(struct team *t, struct lineage_step start, struct ts_event *end) {
   struct lineage_step at = start;
   uint64_t n = 0;
@@ -75,7 +78,8 @@ static uint64_t go_round(struct team *t, struct lineage_step start, struct ts_ev
   return n;
 }
 
-/* False if memory ran out, or the set stayed only because a counter overflowed. */
+/* Records a cycle in the stable set. False if memory ran out, or if the set remained only
+ * because a counter overflowed. */
 static bool note_cycle(struct team *t, uint32_t partition) {
   struct route path = {0};
   uint64_t n = 0;

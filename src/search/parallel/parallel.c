@@ -1,6 +1,7 @@
-/* parallel.c - a parallel search from its opening to its verdict. Read search() first.
+/* parallel.c - opens a parallel search, directs its rounds and concludes it. Read search()
+ * first.
  *
- * Levels are complete before the next one begins, so depths and shortest counterexamples are
+ * Each level is complete before the next begins, so depths and shortest counterexamples are
  * those of a sequential search. The round that stores the last rows of a level already expands
  * the next.
  */
@@ -13,17 +14,17 @@
 #include "store/room/save.h"
 
 enum {
-  ROUND_MOST = 4 << 20,  /* bytes that one of a few partitions sends in a round, */
-  ROUND_ALL = 16 << 20,  /* that all of a process send together, */
-  ROUND_LEAST = 1 << 20, /* but each at least; */
+  ROUND_MOST = 4 << 20,  /* bytes that one partition sends in a round, at most */
+  ROUND_ALL = 16 << 20,  /* bytes that all partitions of a process send together */
+  ROUND_LEAST = 1 << 20, /* but each may send at least this, */
   ROUND_PART = 64,       /* or this fraction of its memory, if that is less */
-  BOX_BYTES = 16 << 10,  /* a box is not made smaller, where memory allows */
+  BOX_BYTES = 16 << 10,  /* the smallest box, if memory allows */
   HALVES_FROM =
-      4, /* partitions, from which on one half of a state decides its owner in `tree` */
+      4, /* from this many partitions on, one half of a state decides its owner in `tree` */
   RESERVE_PART = 128, /* of the budget stays with the whole, for levels and the trail */
-  LOOK_GROWS = 8,     /* times as many states between two looks for cycles */
+  LOOK_GROWS = 8,     /* growth of the state count between two cycle checks */
   COLLECT_PART = 64,  /* a collection phase lasts while unrefs are this part of the tree */
-  CACHE_PART = 16     /* of the room that the tree leaves: states expanded in one round */
+  CACHE_PART = 16     /* of the cache that the tree leaves free is expanded per round */
 };
 
 /* ---- saving ---- */
@@ -69,14 +70,14 @@ static void save(struct search *whole, struct sink *sink) {
 
 /* ---- opening ---- */
 
-/* What can be divided, whether or not the system's compiler is running now. */
+/* The memory to divide among the partitions, whether or not the C compiler is running now. */
 static uint64_t memory_left(const struct budget *budget) {
   const uint64_t nominal = budget_left_nominal(budget);
   const uint64_t real = budget_left(budget) + budget_used(budget, BUDGET_CODE);
   return nominal > 0 ? least(nominal, real) : budget_left(budget);
 }
 
-/* Rank 0 decides. */
+/* Chooses the sizes of the boxes and of the ring of waiters. All ranks take those of rank 0. */
 static void choose_sizes(struct team *t) {
   const struct search_options *options = t->whole.options;
   const uint64_t n = t->transport.n;
@@ -100,7 +101,7 @@ static size_t table_bytes(const struct team *t) {
          t->transport.n_local * sizeof(struct partition *) + ts_stride(t->whole.shape);
 }
 
-/* What has an entry for each partition, in one block. */
+/* Allocates all per-partition arrays in one block. */
 static bool open_tables(struct team *t) {
   const uint32_t n = t->transport.n;
   t->status = budget_map(t->whole.budget, BUDGET_OTHER, table_bytes(t), false);
@@ -117,7 +118,8 @@ static bool open_tables(struct team *t) {
   return true;
 }
 
-/* All partitions cut states alike, as chosen while the memory for a good sample is there. */
+/* Chooses how the `tree` store splits states. All partitions use the same split, which is
+ * chosen while there is still memory for a good sample. */
 static bool choose_halves(struct team *t) {
   const struct store_kind *pairs = store_by_name("tree");
   struct store *store;
@@ -134,8 +136,8 @@ static bool choose_halves(struct team *t) {
   return true;
 }
 
-/* Opening a partition with a reduction can take long, so a limit ends that. For the sake of a
- * checkpoint, two are always opened. */
+/* Opening a partition with a reduction can take long, so a limit aborts the opening. If a
+ * checkpoint is wanted, two partitions are opened regardless. */
 static bool is_abandoned(struct team *t, uint32_t opened) {
   const bool saves = t->whole.options->checkpoint.write != NULL;
   return worker_is_overdue(&t->worker) && (opened >= 2 || !saves);
@@ -149,7 +151,7 @@ static bool open_partitions(struct team *t) {
   const uint64_t left = memory_left(t->whole.budget);
   t->share = (left - left / RESERVE_PART) / t->transport.n_local;
   if (t->whole.store_kind->sized || t->keeps_nodes ||
-      resume != NULL) /* these take much at once */
+      resume != NULL) /* these allocate much at once */
     search_await_memory(&t->whole, left - left / 4);
   for (uint32_t i = 0; i < t->transport.n_local; i++)
     if (is_abandoned(t, i) || !partition_open(t, t->transport.first + i))
@@ -192,7 +194,7 @@ static void close_team(struct team *t) {
 
 /* ---- searching ---- */
 
-/* Keeps an entry to spare, for the states beyond the last level. */
+/* Reserves one entry more than needed, for the states beyond the last level. */
 static bool make_room_for_level(struct team *t) {
   if (t->n_ends + 2 <= t->ends_room)
     return true;
@@ -216,8 +218,8 @@ static struct orders orders_of(const struct team *t, bool turns) {
   return orders;
 }
 
-/* Where the limit on states may be reached, partitions store one after the other, each knowing
- * how many are left. */
+/* Runs one round. If it may reach the state limit, the partitions store one after the other, so
+ * that each knows how many states are left. */
 static void make_round(struct team *t, bool turns) {
   const uint64_t most = t->whole.options->limit.states;
   const struct status *sum = &t->sum;
@@ -238,8 +240,8 @@ static void make_round(struct team *t, bool turns) {
   team_save_if_due(t);
 }
 
-/* As the sequential engine does, cycles are also looked for on the way; what there is no memory
- * for is left to the end. */
+/* Runs rounds until no state is open. As in the sequential engine, cycles are also looked for
+ * periodically; a check that lacks memory is left to the end. */
 static void search(struct team *t) {
   const struct search_options *options = t->whole.options;
   const struct status *sum = &t->sum;

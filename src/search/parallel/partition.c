@@ -1,7 +1,7 @@
-/* partition.c - opening, saving and closing one partition of a parallel search.
+/* partition.c - opens, saves and closes one partition of a parallel search.
  *
- * A partition is a search of its own, with the options of the whole changed where they speak of
- * all states. It reports to nobody: the coordinator reads its status.
+ * A partition is a search of its own. It has the options of the whole, adjusted where they
+ * refer to all states. It reports no progress itself; the coordinator reads its status.
  */
 #include "search/parallel/team.h"
 #include "search/tree/tree.h"
@@ -11,7 +11,8 @@
 #include "base/record.h"
 #include "store/room/save.h"
 
-/* What OWCTY asks of a store, without the sequential engine's arcs. */
+/* Declares what OWCTY needs from the store, without the arcs that the sequential engine
+ * keeps. */
 static const struct engine engine_partition = {.name = "partition",
                                                .needs = ENGINE_ORDER | ENGINE_CYCLES |
                                                         ENGINE_GETS | ENGINE_NUMBERS |
@@ -84,7 +85,8 @@ static const struct record_field progress_fields[] = {
 };
 #undef FIELD
 
-/* While cycles are looked for, the breadth-first search has nothing under way. */
+/* Saves or loads the rows in transit. During a cycle check the breadth-first search has none,
+ * and OWCTY's are not saved. */
 static void pass_boxes(struct partition *p, struct sink *sink) {
   const struct transport *transport = &p->team->transport;
   struct partition_progress at = p->at;
@@ -132,7 +134,7 @@ void partition_save(struct partition *p, struct sink *sink) {
   pass_own(p, sink);
 }
 
-/* With a cache line to spare, for the next block may be another thread's. */
+/* Padded with a cache line, because the next block may belong to another thread. */
 static size_t cursor_bytes(const struct partition *p) {
   return p->team->transport.n * (sizeof *p->out + sizeof *p->in) + 128;
 }
@@ -182,7 +184,7 @@ static bool open_search(struct partition *p) {
     caching_open(p);
   if (whole->summary != NULL)
     whole->summary->begin(whole->visitor, summary_of(p));
-  p->at.is_partial = true; /* the root */
+  p->at.is_partial = true; /* the root is still to be fired */
   return whole->checkpoint.resume == NULL || pass_own(p, whole->checkpoint.resume);
 }
 

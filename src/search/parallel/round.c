@@ -24,7 +24,7 @@ static void make_initial(struct rows *rows) {
   }
 }
 
-/* Beyond a limit rows are only looked up: it matters whether any state is left out. */
+/* Beyond a limit, rows are only looked up, to learn whether any state is left out. */
 static void look_up(struct partition *p, uint64_t depth) {
   struct rows *rows = &p->arrived;
   struct search_figures *figures = &p->worker.figures;
@@ -40,7 +40,7 @@ static void look_up(struct partition *p, uint64_t depth) {
   }
 }
 
-/* False if memory ran out. */
+/* Marks the arrived states that an accepting event leads to. False if memory ran out. */
 static bool note_targets(struct partition *p) {
   const struct rows *rows = &p->arrived;
   p->n_targets = p->worker.figures.stored / 64 + 1;
@@ -71,6 +71,7 @@ static void put(struct partition *p, uint64_t depth) {
   w->asked = NULL;
 }
 
+/* Stores or looks up the rows in `arrived`. */
 static void take(struct partition *p) {
   const struct team *t = p->team;
   struct worker *w = &p->worker;
@@ -90,7 +91,7 @@ static void take(struct partition *p) {
     search_move_if_due(s);
 }
 
-/* Under a limit on states, a partition gets all that is left: either everything fits, or the
+/* Under a state limit, each partition may use the whole remainder: either all rows fit, or the
  * partitions take turns. */
 static void set_limits(struct partition *p) {
   const struct team *t = p->team;
@@ -127,7 +128,7 @@ static void tag_accepting(struct partition *p, const struct open *open, uint32_t
       rows->number[i] |= wire_tag(0, 0, WIRE_ACCEPTING);
 }
 
-/* Rows from this one on are successors of the state, from number *nth on. */
+/* Tags rows [from, n) as the successors of the state from index *nth on, and advances *nth. */
 static inline void tag(struct partition *p, const struct open *open, uint32_t from,
                        uint64_t node, unsigned flags, uint32_t *nth) {
   struct rows *rows = &p->fired;
@@ -145,8 +146,8 @@ static inline void tag(struct partition *p, const struct open *open, uint32_t fr
     tag_accepting(p, open, from);
 }
 
-/* With a tree the order calls states by their nodes, and errors and parents by their numbers.
- */
+/* Fires the next open state. With a tree, the order identifies states by their nodes, while
+ * errors and parent links need their numbers. */
 static void fire_next(struct partition *p) {
   struct worker *w = &p->worker;
   struct open open;
@@ -178,7 +179,8 @@ static bool goes_on(const struct partition *p) {
   return !p->search.stop && !search_is_decided(&p->search);
 }
 
-/* A round that is cut short changes the search, so that is the last resort for a checkpoint. */
+/* True if a checkpoint must be written within a second. Cutting a round short changes the
+ * search, so it is the last resort. */
 static bool is_late(const struct worker *w) {
   return w->clock.ending != SEARCH_NO_LIMIT && clock_now() + 1 >= w->clock.ends_by;
 }
@@ -191,7 +193,7 @@ static uint64_t round_end(const struct partition *p) {
   return share < p->at.level_end - p->at.taken ? p->at.taken + share : p->at.level_end;
 }
 
-/* Fills `fired`. False: there was nothing to fire. */
+/* Fills `fired`. False if there was nothing to fire. */
 static bool fire_batch(struct partition *p, uint64_t end) {
   const uint32_t enough = rows_enough(p->search.shape);
   const uint64_t window = p->team->at.window, work = p->worker.clock.work;
@@ -203,7 +205,7 @@ static bool fire_batch(struct partition *p, uint64_t end) {
     tag(p, &open, from, node, flags, &p->at.rest_nth);
   if (window > 0) /* one ticket stays free for a state that is fired again */
     end = least(end, p->at.taken + window - 1 - (p->at.tail - p->at.head));
-  end = least(end, p->at.taken + enough); /* for states without successors */
+  end = least(end, p->at.taken + enough); /* bounds the loop if states have no successors */
   while (p->fired.batch.n < enough &&
          ((p->at.taken < end && !is_late(&p->worker)) ||
           (p->at.is_partial && p->team->orders.expands)) &&
@@ -218,7 +220,7 @@ static void begin_level(struct partition *p) {
     search_limit(&p->search, SEARCH_MEMORY);
 }
 
-/* One partition judges the strategies of the reduction for all. */
+/* Partition 0 judges the strategies of partial order reduction, and the others follow it. */
 static void follow_judge(struct partition *p) {
   struct worth *worth = &p->worker.reducer.worth;
   for (uint32_t g = 0; g < SEARCH_GRADES && worth->follows; g++)

@@ -14,8 +14,9 @@
 
 enum pass { REACH, TRIM, LINK };
 
-/* For REACH and TRIM: arcs from the set to a state, and the accepting ones among them. A
- * counter that overflows stays, which can only keep too much. For LINK: its predecessor. */
+/* For REACH and TRIM: the number of arcs from the set to a state, and of accepting ones among
+ * them. The counters saturate, which can only keep too many states. For LINK: the
+ * predecessor. */
 union entry {
   struct {
     uint32_t arcs, accepting;
@@ -27,8 +28,9 @@ union entry {
 
 struct sweep {
   enum pass pass;
-  uint64_t known;                  /* states that were expanded */
-  uint64_t *inside, *seen, *start; /* bits: the set; reached in this pass; where that begins */
+  uint64_t known; /* states that were expanded */
+  /* bit sets: the set; reached in this pass; where passes start */
+  uint64_t *inside, *seen, *start;
   union entry *entry;
   uint32_t *queue;
   uint16_t *sender; /* of LINK: the predecessor's partition */
@@ -65,7 +67,7 @@ static struct sweep *allocate(struct partition *p) {
   return s;
 }
 
-/* When the search is complete, a smaller store may make room. */
+/* If the search is complete, migrating to a more compact store may free the memory. */
 void sweep_open(struct partition *p) {
   const struct status *sum = &p->team->sum;
   struct sweep *s = allocate(p);
@@ -131,7 +133,7 @@ void sweep_measure(struct partition *p) {
     }
 }
 
-/* An arc of the set leads to state i. */
+/* Handles an arc from the set to state i. */
 static void arrive(struct sweep *s, uint32_t i, const struct ts_edge *edge, uint64_t parent) {
   union entry *entry = &s->entry[i];
   const bool accepts = (edge->note & WIRE_ACCEPTING) != 0;

@@ -4,10 +4,10 @@
 
 #include "search/parallel/team.h"
 
-/* Each of these is a job. Those that begin a pass fill the queue, and sweep_round() works it
- * off. All leave its length in status.count, unless something else is said. */
+/* Each of these is a team_job. Those that begin a pass fill the queue, and sweep_round() drains
+ * it. Unless noted, they leave its length in status.count. */
 
-/* The set is all expanded states. status.count is 1 if there is no memory for it. */
+/* Starts with the set of all expanded states. status.count is 1 if memory ran out. */
 void sweep_open(struct partition *);
 void sweep_close(struct partition *);
 /* Reduces the set to what is reached within it from the target of an accepting event. */
@@ -21,10 +21,10 @@ void sweep_measure(struct partition *);
 void sweep_begin_link(struct partition *);
 void sweep_round(struct partition *);
 
-/* The first state of the set, which must have one here. */
+/* The first state of the set in this partition, which must have one. */
 uint64_t sweep_first(const struct partition *);
-/* The predecessor of a state; its parent is STORE_NONE if there is none. *again: this was asked
- * before. */
+/* The predecessor of a state; its parent is STORE_NONE if there is none. Sets *again if this
+ * state was queried before. */
 struct lineage_step sweep_link(struct partition *, uint64_t number, bool *again);
 
 #endif

@@ -1,8 +1,8 @@
-/* team.c - has all partitions do a job, and adds up what they report.
+/* team.c - runs a job in all partitions, and sums their statuses.
  *
- * Limits, progress, pauses and checkpoints belong to the whole, whose worker runs the same code
- * for them as in a sequential search. What a process finds there goes into the status of its
- * first partition, and takes effect only when all ranks have seen it.
+ * Limits, progress, pauses and checkpoints belong to the whole, whose worker handles them with
+ * the same code as a sequential search. A process puts what it finds into the status of its
+ * first partition, so that it takes effect only when all ranks have seen it.
  */
 #include "search/parallel/team.h"
 #include "search/tree/tree.h"
@@ -14,6 +14,7 @@
 
 static const double FIGURES_SECONDS = 0.1;
 
+/* Fills in the status of a partition after a job. */
 static void describe(struct partition *p) {
   const struct worker *w = &p->worker;
   struct status *s = p->status;
@@ -88,7 +89,8 @@ static void add(struct status *sum, const struct status *s) {
   }
 }
 
-/* The whole has migrated when its first partition has. */
+/* Updates the running statistics of the whole. It counts as migrated as soon as any partition
+ * has. */
 static void note_figures(struct team *t, uint64_t critical) {
   const struct status *sum = &t->sum;
   struct search_figures *f = &t->worker.figures;
@@ -97,7 +99,7 @@ static void note_figures(struct team *t, uint64_t critical) {
   t->at.figures.bytes += sum->bytes;
   t->at.figures.work += sum->load;
   t->at.figures.critical += critical;
-  /* Most states are open between the two halves of a round. */
+  /* The number of open states peaks between the two halves of a round. */
   t->at.peak_open = larger(t->at.peak_open, sum->found - sum->visited + sum->expanded);
   f->stored = sum->stored;
   f->visited = sum->visited;
@@ -112,6 +114,7 @@ static void note_figures(struct team *t, uint64_t critical) {
                                                            clock_now() - t->whole.began};
 }
 
+/* Collective: gathers and sums the statuses, and applies the limits that they report. */
 static void tally(struct team *t) {
   const struct transport *transport = &t->transport;
   struct status *own = &t->status[transport->first];
@@ -140,12 +143,14 @@ void team_each(struct team *t, team_job *job, uint64_t work) {
   tally(t);
 }
 
-/* The partitions do not see the compiler's memory in their shares. Any of them may double. */
+/* The partitions' shares do not account for the C compiler's memory, and any store may
+ * double. */
 static void await_memory(struct team *t) {
   const struct budget *budget = t->whole.budget;
   search_await_memory(&t->whole, budget_used(budget, BUDGET_STORE) + budget_limit(budget) / 16);
 }
 
+/* Polls the limits, runs pauses, and flags statistics and checkpoints that are due. */
 static void attend(struct team *t) {
   struct worker *w = &t->worker;
   struct status *own = &t->status[t->transport.first];

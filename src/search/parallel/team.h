@@ -1,20 +1,20 @@
 /* team.h - what the files of the parallel search share. Private to this folder.
  *
- * A team is the partitions of one search and, in each process, a coordinator. Work is done in
- * rounds: the coordinator gives orders, every partition carries them out and fills in its
- * status, and all statuses are added up. Each decision follows from that sum alone, so all
- * ranks take the same ones without a master, and a run does not depend on timing.
+ * A team consists of the partitions of one search and a coordinator in each process. It works
+ * in rounds: the coordinator gives orders, every partition carries them out and fills in its
+ * status, and the statuses are summed. Every decision depends on that sum alone, so all ranks
+ * agree without a master, and a run does not depend on timing.
  *
- *   parallel.c   opens the team, gives the orders of the breadth-first search, saves it
+ *   parallel.c   opens and saves the team, and directs the breadth-first search
  *   team.c       one round, with the limits, pauses and checkpoints between rounds
  *   partition.c  opening, saving and closing a partition
  *   round.c      its work in a round: stores what has arrived, expands states
- *   wire.c       rows and notes in boxes
+ *   wire.c       the encoding of rows and notes (short messages) in boxes
  *   waiting.c    expanded states that wait for answers: the proviso, references to nodes
  *   caching.c    state caching; locality.c chooses its partition function
  *   owcty.c      accepting cycles; sweep.c is a partition's work for it
  *   trace.c      counterexamples; lineage.c keeps the parents
- *   figures.c    the figures of the whole
+ *   figures.c    sums the statistics
  */
 #ifndef CAIRN_SEARCH_PARALLEL_TEAM_H
 #define CAIRN_SEARCH_PARALLEL_TEAM_H
@@ -35,40 +35,41 @@ struct status {
   uint64_t bytes;         /* sent to other partitions in this round */
   uint64_t load;          /* expansions, and rows sent and received, in this round */
   uint64_t expanded;      /* states, in this round of the search */
-  uint64_t nodes, unrefs; /* of state caching: in the tree; sent in this round or still to be */
+  uint64_t nodes, unrefs; /* state caching: nodes in the tree; unrefs just sent or queued */
   uint64_t count;         /* what a phase of OWCTY counts */
   uint64_t error;         /* 1 + the length of its counterexample; 0: it has none */
   uint32_t limit_fault;   /* see struct search_result */
   uint8_t limit, ending;  /* enum search_limit; `ending` applies after a checkpoint */
   uint8_t flags;          /* enum status_flag */
-  uint8_t stopped;        /* grades of the reduction that do not pay, 1 << grade */
+  uint8_t stopped;        /* strategies that the cost model stopped, 1 << strategy */
   uint8_t n_moves, store; /* migrations, and the index of its store's kind */
-  uint8_t apart[46];      /* from the next one's cache line */
+  uint8_t apart[46];      /* padding against false sharing */
 };
 
 enum status_flag {
   STATUS_STOP = 1,
-  STATUS_PARTIAL = 2, /* a state is expanded in part, so it cannot be saved */
-  STATUS_NEWS = 4,    /* for the visitor */
+  STATUS_PARTIAL = 2, /* a state is partly expanded, so no checkpoint can be written */
+  STATUS_NEWS = 4,    /* the visitor's summary has news */
   STATUS_TIGHT = 8,   /* a partition that caches has used half of its memory */
   STATUS_SAVE = 16,   /* a checkpoint is due */
-  STATUS_FIGURES = 32 /* so are complete figures */
+  STATUS_FIGURES = 32 /* full statistics are due */
 };
 
+/* The coordinator's instructions for one round. */
 struct orders {
   bool turns;      /* after storing what has arrived, the next level begins */
-  bool expands;    /* else nothing is fired */
+  bool expands;    /* otherwise nothing is fired */
   bool collects;   /* unref messages are sent */
-  uint64_t visits; /* expansions that the limit leaves to all together */
-  uint32_t only;   /* the partition whose turn it is to store, under a limit on states */
+  uint64_t visits; /* the most expansions by all partitions together */
+  uint32_t only;   /* under a state limit, the one partition that stores; else TS_NONE */
 };
 
 /* The part of a team that a checkpoint holds, by the table in parallel.c. */
 struct team_progress {
   uint64_t room;   /* bytes of a box */
-  uint64_t window; /* of waiters, a power of two; 0: no state waits */
+  uint64_t window; /* size of the ring of waiters, a power of two; 0: no state waits */
   uint64_t levels; /* that have begun; rows in boxes are of this depth */
-  uint64_t look;   /* cycles are looked for when this many states are stored */
+  uint64_t look;   /* the next cycle check is due at this many states */
   uint64_t peak_stored, peak_open, peak_nodes;
   struct search_parallel figures;
 };
@@ -76,7 +77,7 @@ struct team_progress {
 struct partition;
 
 struct team {
-  struct search whole; /* first. It has the caller's budget and result, and no store */
+  struct search whole; /* must be first; has the caller's budget and result, and no store */
   struct worker worker;
   struct transport transport;
   struct partition **partition; /* the local ones */
@@ -92,15 +93,15 @@ struct team {
   uint64_t *mask;     /* of the bits of a row that decide its owner; NULL: all do */
   uint8_t *summaries; /* the visitor's block of each partition */
   void *reports;      /* for figures.c */
-  uint64_t cycles;    /* that were found */
+  uint64_t cycles;    /* accepting cycles found */
   double next_figures;
 };
 
 /* A box that is being filled. */
 struct outbox {
   uint8_t *at;
-  const uint8_t *last; /* the last place where any row fits */
-  uint64_t note;       /* the last one that was written */
+  const uint8_t *last; /* the last position at which any row fits */
+  uint64_t note;       /* the last note written */
 };
 
 /* A box that is being read. */
@@ -110,38 +111,39 @@ struct inbox {
   uint32_t from;
 };
 
-/* An expanded state that waits for answers. Its ticket is its place in a ring of
- * team.at.window. */
+/* An expanded state that waits for answers. Its ticket, modulo team.at.window, is its index in
+ * a ring. */
 struct waiter {
   uint64_t number;
-  uint64_t name;              /* the store's, or its node */
+  uint64_t name;              /* in the store, or its node */
   uint64_t sent;              /* reducer_bit() of the successors that were sent so far */
   uint32_t length;            /* of its copy, which follows if it was reduced */
-  uint8_t spared;             /* events that were counted as left out, at most 255 */
-  uint8_t how : 4, tries : 4; /* enum choose_how; reduced sets that were sent */
-  uint8_t n_moves;            /* `name` holds until the next migration */
+  uint8_t spared;             /* events that were counted as skipped, at most 255 */
+  uint8_t how : 4, tries : 4; /* enum por_outcome; reduced sets sent so far */
+  uint8_t n_moves;            /* `ref` is valid until the next migration */
   uint8_t flags;
 };
 
 /* The part of a partition that a checkpoint holds, by the table in partition.c. */
 struct partition_progress {
-  uint64_t taken, level_end; /* states that were fired, and that will be when the level ends */
-  uint64_t rows;             /* sent in the last round, */
-  uint64_t unrefs;           /* and these */
-  /* Tickets: the first that waits, and the next. All rows were sent for those below `shipped`:
-   * now, at the end of the last round, and of the one before. */
+  uint64_t taken, level_end; /* states expanded so far, and by the end of the level */
+  uint64_t rows;             /* sent in the last round */
+  uint64_t unrefs;           /* likewise */
+  /* Tickets: `head` is the oldest waiter, and `tail` the next to be issued. All rows were sent
+   * for the tickets below shipped[0] now, below shipped[1] at the end of the last round, and
+   * below shipped[2] a round earlier. */
   uint64_t head, tail, shipped[3];
   uint64_t room, most;    /* of the cache: its share of size=, and what memory allows */
-  struct ts_event rest;   /* the next event of ticket `head`, if the rest is being fired */
-  uint32_t nth, rest_nth; /* successors so far of the state that is being fired; of that one */
-  uint32_t sent;          /* rows of `fired` */
+  struct ts_event rest;   /* the next event of waiter `head`, while it is fired again */
+  uint32_t nth, rest_nth; /* successors so far of the current state, and of that waiter */
+  uint32_t sent;          /* rows of `fired` that were already sent */
   uint32_t is_partial;    /* a state, or the root, has more events */
 };
 
 struct sweep;
 
 struct partition {
-  struct worker worker; /* first */
+  struct worker worker; /* must be first */
   struct search search;
   struct search_options options;
   struct search_result result;
@@ -160,12 +162,12 @@ struct partition {
   struct pack *pack;  /* if rows travel packed */
   struct lineage lineage;
   uint8_t *waiting; /* the ring of waiters */
-  uint64_t *unref;  /* messages that are due: partition << 32 | node */
+  uint64_t *unref;  /* queued unref messages: partition << 32 | node */
   uint64_t n_unrefs, unref_room;
   uint64_t *targets;               /* bits: states that an accepting event leads to */
   uint64_t n_targets, target_room; /* words */
   struct sweep *sweep;
-  enum search_limit refuses; /* a new state is not stored, and means this limit; or none */
+  enum search_limit refuses; /* if set, a new state is not stored but hits this limit */
   bool has_news;
 };
 
@@ -181,12 +183,13 @@ static inline uint64_t larger(uint64_t a, uint64_t b) {
 
 typedef void team_job(struct partition *);
 
-/* Has each partition do a job without boxes, and adds up. `work` is as for pool_run(). */
+/* Runs a job that sends nothing in every partition, and sums the statuses. `work` is as for
+ * pool_run(). */
 void team_each(struct team *, team_job *, uint64_t work);
-/* The same as the last step of a round, which begins with transport_exchange(): also checks the
- * limits, and pauses. */
+/* As team_each(), for a round that transport_exchange() has begun. Also checks the limits and
+ * runs pauses. */
 void team_round(struct team *, team_job *, uint64_t work);
-/* Collective, after a round. */
+/* Collective, after a round: writes a checkpoint if one is due and possible. */
 void team_save_if_due(struct team *);
 /* Collective: if `fine` is false in some rank, ends the search for lack of memory. */
 bool team_agree(struct team *, bool fine);
@@ -199,7 +202,7 @@ static inline struct partition *team_partition(const struct team *t, uint32_t i)
   return transport_is_local(&t->transport, i) ? t->partition[i - t->transport.first] : NULL;
 }
 
-/* Of a block in team.summaries: whole cache lines. */
+/* The size of a block in team.summaries, padded to whole cache lines. */
 static inline size_t team_summary_bytes(const struct team *t) {
   const struct search_summary *summary = t->whole.options->summary;
   return summary == NULL ? 0 : summary->bytes / 64 * 64 + 128;
@@ -207,8 +210,8 @@ static inline size_t team_summary_bytes(const struct team *t) {
 
 /* partition.c */
 
-/* Opens partition i, or loads it. False if memory ran out or the sink refused; it can be closed
- * then, too. */
+/* Opens partition i, and loads it if the search is resumed. False if memory ran out or the sink
+ * refused; it must still be closed. */
 bool partition_open(struct team *, uint32_t i);
 void partition_close(struct partition *);
 void partition_save(struct partition *, struct sink *);
@@ -219,37 +222,44 @@ void partition_save(struct partition *, struct sink *);
 void round_search(struct partition *);
 void round_store(struct partition *);
 void round_expand(struct partition *);
-/* An error was found: looks for a deadlock in the rest of the level, which would be nearer. */
+/* After an error: looks for a deadlock in the rest of the level, which would have a shorter
+ * trail. */
 void round_finish_level(struct partition *);
 
 /* wire.c */
 
+/* Flags of a row: its sender wants an answer for the proviso; its event is accepting. */
 enum wire_flag { WIRE_ASKS = 1, WIRE_ACCEPTING = 2 };
+/* Notes. The first two answer a row that asks: its state is open, or leads to a fully expanded
+ * one. The others add and remove a reference to a node (caching.c). */
 enum wire_note { WIRE_OPEN, WIRE_LEADS, WIRE_KEEPS, WIRE_UNREF, WIRE_NOTES };
 
-/* What travels with a row besides the state. A larger nth is cut, and its trail won't replay.
- */
+/* Packs what travels with a row besides the state. An nth of more than 30 bits is truncated,
+ * and its trail does not replay. */
 static inline uint64_t wire_tag(uint64_t number, uint32_t nth, unsigned flags) {
   return (uint32_t)number | (uint64_t)(nth << 2 | flags) << 32;
 }
 
-/* The most bytes that a row takes in a box, and what a box needs besides its rows. */
+/* The most bytes that a row takes in a box. WIRE_HEAD is the size of a box's header. */
 size_t wire_row_bytes(const struct team *);
 enum { WIRE_HEAD = 16 };
 /* Rows of at least this many bytes are packed even within a process. */
 enum { WIRE_LONG = 128 };
 /* A hash of the bits in team.mask. */
 uint64_t wire_key(const struct team *, const uint8_t *row);
+/* The partition that owns a state. */
 uint32_t wire_owner(const struct team *, const uint8_t *row, uint64_t raw);
 
 /* Boxes are filled in this order: begin, notes, end_notes, sends, end. */
 void wire_begin(struct partition *);
-/* There is room for one in answer to each row that arrives. Else false: the box is full. */
+/* Appends a note. One answer to each row that arrived always fits. For WIRE_UNREF, false if the
+ * box is full. */
 bool wire_note(struct partition *, uint32_t to, enum wire_note, uint64_t value);
 void wire_end_notes(struct partition *);
-/* Sends the rest of `fired`, which is empty afterwards; false: a box is full. */
+/* Sends the remaining rows of `fired`, and empties it. False if a box filled up first. */
 bool wire_send(struct partition *);
-/* No number in a tag is above `newest`, or below it by 2^32 or more. */
+/* Completes the boxes. Tags hold only 32 bits of a state's number, so each number must be at
+ * most `newest`, and less than 2^32 below it. */
 void wire_end(struct partition *, uint64_t newest);
 
 /* Reads all boxes: calls `noted` for each note, and `take` whenever `arrived` is full, and at
@@ -265,29 +275,29 @@ void waiting_close(struct partition *);
 void waiting_pass(struct partition *, struct sink *);
 /* Bytes for each state of the window. */
 size_t waiting_bytes(const struct team *);
-/* A state was fired into the rows from this one on. It waits if it has a node, or if it was
- * reduced and a proviso is needed; then its rows get their ticket. Returns the flags for them.
- */
+/* Called after a state was fired into rows [from, n). The state waits if it has a node, or if
+ * it was reduced and a proviso is needed; in the latter case its rows get its ticket. Returns
+ * the wire flags for the rows. */
 unsigned waiting_add(struct partition *, const struct open *, uint32_t from, uint64_t node,
                      uint64_t spared);
-/* Answers those rows of `arrived` that ask. */
+/* Answers the rows of `arrived` that have WIRE_ASKS. */
 void waiting_answer(struct partition *);
-/* WIRE_OPEN or WIRE_LEADS has come for a ticket. */
+/* Handles WIRE_OPEN or WIRE_LEADS for a ticket. */
 void waiting_hear(struct partition *, enum wire_note, uint64_t ticket);
-/* Settles the states for which all answers are there, up to the first whose reduced set was
- * refused, which it fires again. False: there is none. Else *open is that state, and *flags are
- * for its rows; at.rest_nth counts those before. */
+/* Releases the waiters whose answers have all arrived, up to the first whose reduced set was
+ * refused, and fires that one again. Returns false if there is none. Otherwise *open is that
+ * state, *flags are the wire flags for its rows, and at.rest_nth counts its earlier rows. */
 bool waiting_fire(struct partition *, struct open *, uint64_t *node, unsigned *flags);
 void waiting_end_round(struct partition *);
 
 /* caching.c */
 
 void caching_open(struct partition *);
-/* Before storing: takes the partition's share of the cache. */
+/* Called before storing. Sets the partition's share of the cache. */
 void caching_make_room(struct partition *);
 /* Rows [0, n) of `arrived` were put: links the new nodes to their predecessors. */
 void caching_link(struct partition *, uint32_t n, uint64_t depth);
-/* WIRE_KEEPS or WIRE_UNREF has come for a node. */
+/* Handles WIRE_KEEPS or WIRE_UNREF for a node. */
 void caching_hear(struct partition *, enum wire_note, uint64_t node);
 void caching_send_unrefs(struct partition *);
 
@@ -298,35 +308,38 @@ bool locality_choose(struct team *);
 
 /* owcty.c */
 
-/* Collective, when a level is complete and no row is under way: looks for an accepting cycle
- * among the expanded states, and notes it in the whole. False if memory ran out. */
+/* Collective, when a level is complete and no row is in transit: looks for an accepting cycle
+ * among the expanded states, and records it in the whole. False if memory ran out. */
 bool owcty_look(struct team *);
 
 /* trace.c */
 
-/* Room for events: the first names the initial state, the others have nth as their choice. */
+/* A path. The first event names the initial state; until trace_follow(), the others hold only
+ * the successor's index, as their choice. */
 struct route {
   struct ts_event *event;
   uint64_t n, room;
 };
 
-/* Collective: opens a path with room for `more` events, and writes the way to a state into it.
- * False if memory ran out; it has to be closed in any case. */
+/* Collective: fills a route with the path to a state, leaving space for `more` events. False if
+ * memory ran out. The route must be closed in either case. */
 bool trace_stem(struct team *, uint32_t partition, uint64_t number, uint64_t more,
                 struct route *);
-/* In rank 0: makes real events of them. False: they do not lead anywhere, which is our fault.
- */
+/* In rank 0: replaces the indices by real events. False, with an internal error, if the path
+ * does not replay. */
 bool trace_follow(struct team *, struct route *);
 void trace_close(struct team *, struct route *);
-/* Collective: makes the nearest error of any partition that of the whole, with its trail. */
+/* Collective: makes the error with the shortest trail that of the whole, and builds its
+ * trail. */
 void trace_error(struct team *);
 
 /* figures.c */
 
 size_t figures_report_bytes(void);
-/* Collective: brings all figures of the whole up to date. */
+/* Collective: updates the statistics of the whole. */
 void figures_gather(struct team *);
-/* Collective, at the end: the same, with levels, statements reached and truncations. */
+/* Collective, at the end: as stats_gather(), with the levels, statement coverage and
+ * truncations. */
 void figures_finish(struct team *);
 /* Collective: hands all summaries to the visitor. */
 void figures_merge_summaries(struct team *);

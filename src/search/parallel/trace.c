@@ -1,13 +1,13 @@
-/* trace.c - the way to a state of a parallel search.
+/* trace.c - builds the counterexamples of a parallel search.
  *
- * The parents are followed backwards from partition to partition, which gives for each step the
- * number of the successor that was taken. Rank 0 then fires these from the initial state.
+ * The parent links are followed backwards from partition to partition, which gives the index of
+ * the successor taken in each step. Rank 0 then replays these from the initial state.
  */
 #include "search/parallel/team.h"
 
 #include <string.h>
 
-/* Collective. */
+/* Collective: the parent link of a state. */
 static struct lineage_step step_to(const struct team *t, uint32_t partition, uint64_t number) {
   const struct partition *p = team_partition(t, partition);
   struct lineage_step step = {0};
@@ -69,7 +69,7 @@ struct finding {
   uint32_t kind, index, in_last_event, partition;
 };
 
-/* Collective. */
+/* Collective: the error with the shortest trail, from the lowest partition that has one. */
 static struct finding nearest_error(const struct team *t) {
   struct finding f = {0};
   uint32_t i = 0;

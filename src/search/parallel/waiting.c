@@ -1,13 +1,13 @@
 /* waiting.c - expanded states that wait for the owners of their successors.
  *
- * Rows sent in one round are stored in the next, and the answers are read in the one after
- * that. Until then a state waits for either of two reasons:
- *   - It was reduced. The choice stands if some successor was new or still open when it
- * arrived, or was known to lead to a fully expanded state. Otherwise the state is fired again,
- * with another reduced set or in full, and waits anew. This is the queue proviso;
- *     docs/methods/parallel.md has the argument.
- *   - It has a node, which must stay in the tree until its children hold references of their
- * own.
+ * Rows sent in one round are stored in the next, and the answers are read in the round after
+ * that. Until then a state waits, for either of two reasons:
+ *
+ *   - It was reduced. The reduced set is accepted if some successor was new or still open when
+ *     it arrived, or was known to lead to a fully expanded state. Otherwise the state is fired
+ *     again, with another set or in full. This is the queue proviso; docs/methods/parallel.md
+ *     has the argument.
+ *   - It has a node, which must stay in the tree until its children hold their own references.
  */
 #include "search/fire.h"
 #include "search/parallel/team.h"
@@ -15,6 +15,8 @@
 
 #include <string.h>
 
+/* Flags of a waiter: it holds a node; it awaits answers; it got WIRE_OPEN; it got WIRE_LEADS;
+ * it is being fired in full. */
 enum { HOLDS = 1, ASKS = 2, GOES_ON = 4, LEADS = 8, IS_IN_FULL = 16 };
 enum { MOST_TRIES = 4 }; /* reduced sets of one state: each takes two more rounds */
 
@@ -47,6 +49,7 @@ void waiting_pass(struct partition *p, struct sink *sink) {
     sink_pass(sink, waiter_at(p, i), waiting_bytes(p->team));
 }
 
+/* Adds a waiter for the state whose successors are rows [from, n). Returns their wire flags. */
 static unsigned enter(struct partition *p, const struct open *open, uint32_t from,
                       struct waiter waiter) {
   struct rows *rows = &p->fired;
@@ -103,7 +106,8 @@ void waiting_hear(struct partition *p, enum wire_note kind, uint64_t ticket) {
   waiter_at(p, ticket)->flags |= kind == WIRE_OPEN ? GOES_ON : LEADS;
 }
 
-/* After a migration the store has to be asked for the state's name. `arrived` is empty. */
+/* The waiter's reference, which must be looked up again after a migration. `arrived` must be
+ * empty. */
 static uint64_t name_of(struct partition *p, const struct waiter *waiter) {
   const struct search *s = &p->search;
   const uint8_t *row = (const uint8_t *)(waiter + 1);
@@ -122,8 +126,8 @@ static void leave(struct partition *p, const struct waiter *waiter) {
   p->at.head++;
 }
 
-/* Fires another reduced set, or all events as far as they fit, and counts that in place of the
- * set that was refused. True: there are more. */
+/* Fires another reduced set, or all events, and counts that instead of the refused set. True if
+ * not all rows fit. */
 static bool fire_anew(struct partition *p, const struct open *open, struct waiter *waiter) {
   struct worker *w = &p->worker;
   struct search_choice *choice = &w->figures.choice;
@@ -148,7 +152,8 @@ static bool fire_anew(struct partition *p, const struct open *open, struct waite
   return more;
 }
 
-/* The ring always has room for the new ticket. */
+/* Fires a waiter whose set was refused, and requeues it if it must wait again. The ring always
+ * has a free slot for that. */
 static unsigned fire_again(struct partition *p, const struct open *open,
                            struct waiter *waiter) {
   struct worker *w = &p->worker;

@@ -1,10 +1,10 @@
-/* wire.c - rows and notes in the boxes between partitions.
+/* wire.c - encodes rows and notes in the boxes between partitions.
  *
- * A box holds the sender's newest state number, the number of notes, the notes, and then rows.
- * A note is a word: a value and an enum wire_note. A row is its raw hash, its tag, the sender's
- * node if a tree is kept, its ticket if it asks, and the state. Between ranks, and where rows
- * are long, the state is packed; otherwise it is copied as it is, after its length if lengths
- * vary.
+ * A box holds the sender's newest state number, the number of notes, the notes, and then the
+ * rows. A note is a word that combines a value and an enum wire_note. A row consists of its raw
+ * hash, its tag, the sender's node if a tree is kept, its ticket if it asks, and the state. The
+ * state is packed between ranks and if rows are long. Otherwise it is copied as it is, preceded
+ * by its length if lengths vary.
  */
 #include "search/parallel/team.h"
 
@@ -14,15 +14,15 @@
 
 #define WIRE_INLINE static inline __attribute__((always_inline))
 
-/* Rows whose places in the store are requested together. A longer burst overflows the
- * processor's queue of misses, with no other work to cover the wait. */
+/* Rows whose buckets are prefetched together. A longer burst overflows the processor's queue of
+ * cache misses, with no other work to cover the wait. */
 enum { PREFETCHED = 8 };
 /* Bytes of a box that are prefetched: its lines were last in the cache of another core. */
 enum { AHEAD = 512 };
-/* A rank reads this fraction of a box at once, while the next ones are still under way. */
+/* A rank reads this fraction of a box at once, while the next boxes are still in transit. */
 enum { EARLY_PART = 4 };
 
-/* Constants for the compiler in the two hot loops. */
+/* The layout of a row. The two hot loops are specialised for constant values of it. */
 struct form {
   bool is_packed, is_fixed, has_node, may_ask;
 };
@@ -82,7 +82,7 @@ void wire_begin(struct partition *p) {
   }
 }
 
-/* A row takes at least twice the room of a note, so answers always fit. */
+/* A row takes at least twice the space of a note, so answers always fit. */
 bool wire_note(struct partition *p, uint32_t to, enum wire_note kind, uint64_t value) {
   struct outbox *out = &p->out[to];
   const uint64_t note = value * WIRE_NOTES + kind;
@@ -168,8 +168,8 @@ void wire_end(struct partition *p, uint64_t newest) {
 
 /* ---- receiving ---- */
 
-/* Appends rows to `arrived` until it is full, PREFETCHED at most. It has a row to spare, for
- * copy(). */
+/* Appends up to PREFETCHED rows to `arrived`. Its last row stays free, because copy()
+ * overruns. */
 WIRE_INLINE void receive_as(struct partition *p, struct inbox *in, struct form form) {
   struct rows *rows = &p->arrived;
   const size_t stride = rows->batch.stride;
@@ -252,9 +252,9 @@ static bool read_batch(struct partition *p, struct inbox *in,
   return in->at < in->end;
 }
 
-/* Boxes are read in turns. That keeps the order of a sequential search roughly, in which most
- * events to one state come close together, while its entry is still in the processor's cache.
- */
+/* Boxes are read round-robin. That roughly keeps the order of a sequential search, in which
+ * most events to one state come close together, while its entry is still in the processor's
+ * cache. */
 void wire_receive(struct partition *p,
                   void (*noted)(struct partition *, enum wire_note, uint64_t),
                   void (*take)(struct partition *)) {
