@@ -1,8 +1,8 @@
-/* language.c - Promela, the language of Spin, as one of the input languages.
+/* language.c - Promela, the language of Spin, as an input language.
  *
- * What is taken and where tools differ is said in docs/reference/promela.md. The front half
- * reads text into a checked tree (promela.h), the back half lowers that to the checked model
- * (lower.h).
+ * The front end parses the text into a checked syntax tree (promela.h), which is then lowered
+ * to the IR (lower/lower.h). docs/reference/promela.md describes the accepted language and the
+ * differences from Spin.
  */
 #include "lang/lang.h"
 #include "lang/promela/lower/lower.h"
@@ -13,6 +13,7 @@
 
 extern const struct language language_promela;
 
+/* Mixes the options that change the model's meaning into its hash. */
 static uint64_t hash_options(const struct language_options *o, uint64_t hash) {
   for (uint32_t i = 0; i < o->n_defines; i++)
     hash = XXH3_64bits_withSeed(o->define[i], strlen(o->define[i]) + 1, hash);
@@ -36,7 +37,7 @@ static struct ir_model *parse(struct arena *arena, struct diag *diag,
   return model;
 }
 
-/* A proctype, or nothing but init { … }. */
+/* Text is taken for Promela if it contains `proctype` or `init {`. */
 static bool recognises(const struct source *source) {
   if (language_find_word(source, "proctype", 0) > 0)
     return true;
@@ -49,7 +50,8 @@ static bool recognises(const struct source *source) {
   return false;
 }
 
-/* Promela has remote references for what belongs to a process. */
+/* Parses and lowers an expression over an existing model. It reaches into processes by remote
+ * references. Returns NULL after reporting an error. */
 static struct ir_expr *read_expr(struct ir_model *model, struct diag *diag,
                                  const struct source *source) {
   uint32_t errors = diag_errors(diag);
@@ -65,6 +67,7 @@ static struct ir_expr *read_expr(struct ir_model *model, struct diag *diag,
   return diag_errors(diag) > errors ? NULL : value;
 }
 
+/* Like read_expr(), but for an atom of a formula, which follows the rules of claims. */
 static struct ir_expr *read_atom(struct ir_model *model, struct diag *diag,
                                  const struct source *source) {
   struct promela_lower *l = lower_of(model);
@@ -74,7 +77,8 @@ static struct ir_expr *read_atom(struct ir_model *model, struct diag *diag,
   return value;
 }
 
-/* What the checked model is made of are copies, and names, which stay. */
+/* Frees the syntax tree. The IR holds only copies of its parts, and names, which live in the
+ * model's arena. */
 static void finish(struct ir_model *model) {
   struct promela_model *tree = lower_of(model)->model;
   arena_close(tree->tree);

@@ -1,7 +1,6 @@
-/* promela.c - from text to a checked tree: the passes in order.
+/* promela.c - runs the passes that turn text into a checked syntax tree.
  *
- * A pass with errors is the last one, so that none is blamed on what an earlier one
- * could not understand.
+ * The first pass that reports an error is the last to run, which avoids follow-on errors.
  */
 #include "lang/promela/promela.h"
 
@@ -25,7 +24,8 @@ static struct promela_parser *start(struct arena *arena, struct diag *diag,
   return p;
 }
 
-/* Makes known what a model has declared. */
+/* Enters the globals, mtype constants, proctypes and labels of an existing model into the
+ * symbol table of a new parser. */
 static void declare_all(struct promela_parser *p, const struct promela_model *model) {
   for (uint32_t i = 0; i < model->globals.n; i++) {
     struct promela_variable *variable = model->globals.at[i];
@@ -74,7 +74,7 @@ struct promela_expr *promela_read_condition(struct promela_model *model, struct 
   return diag_errors(diag) > before ? NULL : e;
 }
 
-/* The tokens are in p->text. */
+/* Parses, resolves and checks the tokens in p->text. Returns false after an error. */
 static bool read_tokens(struct promela_parser *p) {
   const uint32_t before = diag_errors(p->diag);
   promela_stream_start(p);
@@ -90,7 +90,8 @@ static bool read_tokens(struct promela_parser *p) {
   return diag_errors(p->diag) == before;
 }
 
-/* A file without braces or directives is a bare formula. NULL after an error. */
+/* Reads a claim file. One without braces or directives is a bare formula and is wrapped in `ltl
+ * { }`. Returns NULL after reporting an error. */
 static const struct source *read_claim(struct arena *arena, struct diag *diag,
                                        const char *path) {
   const char *why = NULL;

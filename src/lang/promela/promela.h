@@ -1,7 +1,8 @@
-/* promela.h - the front half of Promela: from text to a checked tree.
+/* promela.h - the Promela front end: from text to a checked syntax tree.
  *
- * The preprocessor (preprocess.h) runs over the whole text; then semicolons are put in
- * and inlines entered while the parser reads (stream.c, parser.h).
+ * The preprocessor (text/preprocess.h) first runs over the whole text. Implied semicolons are
+ * inserted and inlines expanded on demand (text/stream.c), while the parser (parse/parser.h)
+ * reads.
  */
 #ifndef CAIRN_LANG_PROMELA_PROMELA_H
 #define CAIRN_LANG_PROMELA_PROMELA_H
@@ -11,14 +12,13 @@
 
 struct language_options;
 
-/* Reads a model as the options (lang.h) say. Files named by #include are read relative to
- * the folder of the file that includes them. NULL if there were errors: they are in the
- * diag. Warnings may be there in either case. */
+/* Reads a model with the given options (lang.h). #include paths are relative to the including
+ * file. Returns NULL after reporting errors; warnings may be reported in either case. */
 struct promela_model *promela_read(struct arena *, struct diag *, const struct source *,
                                    const struct language_options *);
 
-/* A condition over a model's globals, and remote references: for invariants of the command
- * line. NULL after a report. */
+/* Parses a command-line condition, such as an invariant, over the model's globals and remote
+ * references. Returns NULL after reporting an error. */
 struct promela_expr *promela_read_condition(struct promela_model *, struct diag *,
                                             const struct source *);
 

@@ -1,7 +1,7 @@
-/* build.c - from statements to nodes.
+/* build.c - builds the nodes of the automaton from statements.
  *
- * The order in which nodes are numbered matters where escape sequences have escapes
- * themselves: parts come before the statement they are parts of, as a parser reads them.
+ * The nodes inside a compound statement are numbered before the statement's own, as a bottom-up
+ * parser would number them. The order matters where escape sequences have escapes themselves.
  */
 #include "lang/promela/flow/flow.h"
 
@@ -70,8 +70,8 @@ static bool is_remote(const struct flow *f, const struct flow_node *node) {
 
 /* ---- sequences ---- */
 
-/* A goto is passed over, so that a label that means something needs a step of its own to
- * be at. */
+/* Appends a node. A goto is normally no location, so if it has an end, accept or progress
+ * label, or one that a remote reference names, a skip is inserted to carry the labels. */
 static void append(struct flow *f, struct flow_sequence *s, struct flow_node *node) {
   if (node->kind == FLOW_GOTO && (node->marks != 0 || is_remote(f, node))) {
     struct flow_node *skip = new_node(f, FLOW_STEP, synthetic_skip(f->arena, node->stmt));
@@ -102,7 +102,7 @@ static struct flow_node *build_group(struct flow *f, const struct promela_stmt *
 
 /* ---- unless ---- */
 
-/* Braces around the whole of a part are no block of their own. */
+/* Braces around the whole body or escape of an unless form no block of their own. */
 static const struct promela_sequence *inside_braces(const struct promela_sequence *s) {
   bool whole = s->n == 1 && s->at[0]->kind == PROMELA_BLOCK;
   return whole ? s->at[0]->body : s;
@@ -116,15 +116,15 @@ static bool is_single(const struct promela_sequence *s) {
   return s->n == 1 && s->at[0]->kind != PROMELA_BLOCK;
 }
 
-/* Label: { … } unless …: the label is that of a block around both. */
+/* In `label: { … } unless …`, the label belongs to a block around the whole unless. */
 static const struct promela_label_list *unless_labels(const struct promela_stmt *stmt) {
   const struct promela_stmt *first = stmt->body->at[0];
   bool block = first->kind == PROMELA_BLOCK || first->kind == PROMELA_ATOMIC;
   return stmt->labels.n == 0 && stmt->body->n == 1 && block ? &first->labels : &stmt->labels;
 }
 
-/* The parts of single statements are read before the statements are made: the escape's
- * first. */
+/* If the body and the escape are single statements, their inner nodes are built first. Their
+ * own nodes are numbered afterwards, the escape's first. */
 static struct flow_node *build_unless(struct flow *f, const struct promela_stmt *stmt) {
   struct flow_node *node = new_node(f, FLOW_UNLESS, stmt);
   const struct promela_sequence *given[2] = {stmt->body, stmt->escape};
@@ -174,8 +174,8 @@ static void add_unless(struct flow *f, struct flow_sequence *s, struct flow_node
 
 /* ---- choices ---- */
 
-/* Of several skips and prints in a row only the first skip counts, as in Spin: those after
- * it are left out, but as the last of an option. In never claims all count. */
+/* As in Spin, drops a skip that follows another skip or a print, unless either has a label or
+ * it ends the option. This is not applied to never claims. */
 static void drop_skips(struct flow_sequence *s) {
   struct flow_node *before = NULL;
   uint32_t in_a_row = 0;
@@ -197,7 +197,7 @@ static bool begins_with_else(const struct flow_sequence *s) {
   return s->first->kind == FLOW_STEP && s->first->stmt->kind == PROMELA_ELSE;
 }
 
-/* Else is tried last, wherever it was written. */
+/* Moves the else option to the end, so that it is tried last. */
 static void move_else(struct flow_node *node) {
   struct flow_sequences *parts = &node->parts;
   uint32_t kept = 0;
@@ -257,7 +257,7 @@ static struct flow_sequence *close(struct flow_sequence *s) {
   return s;
 }
 
-/* `otherwise` or NULL: what is done before. */
+/* Builds the option that leaves a loop: the guard `otherwise`, unless NULL, and a break. */
 static struct flow_sequence *leave(struct flow *f, const struct promela_stmt *stmt,
                                    const struct promela_stmt *otherwise) {
   struct flow_sequence *s = ARENA_NEW(f->arena, struct flow_sequence);
@@ -267,7 +267,8 @@ static struct flow_sequence *leave(struct flow *f, const struct promela_stmt *st
   return close(s);
 }
 
-/* Spin's label of a for is after the first assignment. */
+/* Puts the labels of a for on its initial assignment. Spin puts them after it, as add() does
+ * under --spin. */
 static void set_loop_labels(struct flow *f, const struct promela_stmt *stmt,
                             struct flow_node *start) {
   if (f->model->as_spin)
@@ -281,8 +282,9 @@ static void set_loop_labels(struct flow *f, const struct promela_stmt *stmt,
   set_labels(f, &stmt->labels, start);
 }
 
-/* do :: condition -> inside; body; target++ :: else -> break od; the first assignment has
- * gone into the sequence around it. */
+/* Appends the initial assignment to `s` and returns the node of `do :: condition -> body;
+ * target++ :: else -> break od`. Over a channel, the body is preceded by a receive and a
+ * send. */
 static struct flow_node *build_for(struct flow *f, struct flow_sequence *s,
                                    const struct promela_stmt *stmt) {
   struct synthetic_for parts = synthetic_for(f->arena, f->proctype, stmt);
@@ -325,8 +327,9 @@ static struct flow_node *build_select(struct flow *f, struct flow_sequence *s,
 
 /* ---- declarations ---- */
 
-/* At the beginning of a proctype, but not of a block, they are no steps; nor is an array
- * with one value for all elements, which has them from the beginning. */
+/* Adds a step for each declared variable. The exceptions are initialised when the process
+ * starts: declarations at the beginning of the proctype (not of an inner block), channels, and
+ * arrays with one value for all elements. */
 static void add_declarations(struct flow *f, struct flow_sequence *s,
                              const struct promela_stmt *stmt) {
   bool at_start = stmt->at_start && s == &f->body;
@@ -342,8 +345,8 @@ static void add_declarations(struct flow *f, struct flow_sequence *s,
 
 /* ---- statements ---- */
 
-/* The node of a statement, with its parts, not yet in a sequence. NULL: there is none, or
- * what there is went into the sequence. */
+/* Builds the node of a statement and its inner nodes, without adding it to a sequence. Returns
+ * NULL if the statement has no node, or if its nodes were appended to `s` directly. */
 static struct flow_node *build_parts(struct flow *f, struct flow_sequence *s,
                                      const struct promela_stmt *stmt) {
   switch (stmt->kind) {
@@ -374,6 +377,7 @@ static struct flow_node *build_parts(struct flow *f, struct flow_sequence *s,
   }
 }
 
+/* Labels and numbers a node from build_parts(), and appends it to the sequence. */
 static void add(struct flow *f, struct flow_sequence *s, struct flow_node *node) {
   const struct promela_stmt *stmt = node->stmt;
   bool written_loop = node->kind != FLOW_CHOICE || !node->is_loop || stmt->kind == PROMELA_DO ||

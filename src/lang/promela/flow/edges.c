@@ -1,8 +1,8 @@
-/* edges.c - the edges of each location.
+/* edges.c - collects the edges of each location, and numbers the reachable locations.
  *
- * A choice has the edges of its options, through nested choices and blocks, in the order
- * of the text. In front of them come the edges of the escapes that apply to them, those of
- * the outermost escape first.
+ * A choice has the edges of its options in source order, including those of nested choices and
+ * blocks. The edges of the escapes that apply to them come first, starting with the outermost
+ * escape.
  */
 #include "lang/promela/flow/flow.h"
 
@@ -19,7 +19,8 @@ static bool is_dead(const struct flow_node *choice, const struct flow_node *opti
 
 /* ---- labels ---- */
 
-/* A place that is passed over hands what its label means to the place after it. */
+/* A nested choice or block that begins an option is bypassed, so it passes its label flags on
+ * to its options. */
 static void mark_options(struct flow_node *choice, bool is_inner) {
   for (uint32_t i = 0; i < choice->parts.n; i++) {
     struct flow_node *option = flow_start(choice->parts.at[i]);
@@ -30,6 +31,7 @@ static void mark_options(struct flow_node *choice, bool is_inner) {
   }
 }
 
+/* The first step of an option is no location, so it passes its label flags on to its target. */
 static void mark_targets(struct flow_node *choice) {
   for (uint32_t i = 0; i < choice->parts.n; i++) {
     struct flow_node *option = flow_start(choice->parts.at[i]);
@@ -98,7 +100,7 @@ static bool has_edge(const struct flow_edges *list, const struct flow_node *orig
   return false;
 }
 
-/* The edges of an escape in front, one by one. */
+/* Prepends the edges of an escape one by one, which reverses them. Duplicates are skipped. */
 static void add_escape(struct flow *f, struct flow_edges *list, const struct flow_node *start) {
   for (uint32_t i = 0; i < start->edges.n; i++) {
     const struct flow_node *origin = start->edges.at[i].origin;
@@ -149,7 +151,7 @@ static void reach_from(struct flow *f, const struct flow_node *node) {
   }
 }
 
-/* Locations in the order of the text. */
+/* Renumbers the reachable locations in source order. */
 static void number_locations(struct flow *f) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < f->nodes.n; i++) {

@@ -1,19 +1,20 @@
-/* flow.h - the control of one proctype as an automaton.
+/* flow.h - the control-flow automaton of one proctype.
  *
- * From statements to nodes (build.c), from nodes to where each step leads
- * (link.c), and from there to the edges of each location (edges.c). The
- * automaton is that of Spin's verifier, state by state, because the number of states of
- * a model depends on it: docs/reference/promela.md says what that means for a model's author.
+ * build.c turns statements into nodes, link.c finds the target of each step, and edges.c
+ * collects the edges of each location. The automaton matches that of Spin's verifier state by
+ * state, because a model's state count depends on it; docs/reference/promela.md explains the
+ * consequences for a model's author.
  *
- *  kind    what                                          as a step
- *  STEP    a statement                                   what it does
- *  GOTO    goto, break                                   only where it is the first of an
- * option or of a block JOIN    after a selection, in front of a loop         only at the end
- * of an atomic sequence EXIT    after a loop                                 the same CHOICE
- * if, do                                        never: it has the edges of its options GROUP
- * atomic, a block in braces                     never: it has the edges of its first DSTEP
- * d_step                                        one step, see `start` UNLESS  stands for the
- * first of its body              never END     the end of the process the end
+ *   kind    represents                        is a step
+ *   STEP    a simple statement                always
+ *   GOTO    goto, break                       only if first in an option or block
+ *   JOIN    the end of an if, a loop's head   only at the end of an atomic sequence
+ *   EXIT    the point after a loop            only at the end of an atomic sequence
+ *   CHOICE  if, do                            never: it has the edges of its options
+ *   GROUP   atomic, a block in braces         never: it has the edges of its first node
+ *   DSTEP   d_step                            one step; see flow_guards()
+ *   UNLESS  unless                            never: it stands for its body's first node
+ *   END     the end of the process            always: it terminates the process
  */
 #ifndef CAIRN_LANG_PROMELA_FLOW_FLOW_H
 #define CAIRN_LANG_PROMELA_FLOW_FLOW_H
@@ -42,7 +43,7 @@ struct flow_node;
 
 struct flow_sequence {
   struct flow_node *first, *last;
-  struct flow_node *extent; /* the last that was written; `last` may be a JOIN after it */
+  struct flow_node *extent; /* the last node of its own; `last` may be a JOIN appended later */
 };
 
 struct flow_sequences {
@@ -52,8 +53,8 @@ struct flow_sequences {
 
 /* One edge of a location. */
 struct flow_edge {
-  const struct flow_node *origin; /* whose step it is */
-  uint32_t escape;                /* number of the escape sequence, or 0 */
+  const struct flow_node *origin; /* the node whose step the edge executes */
+  uint32_t escape;                /* number of the escape sequence's first node, or 0 */
 };
 
 struct flow_edges {
@@ -63,21 +64,22 @@ struct flow_edges {
 
 struct flow_node {
   enum flow_kind kind;
-  uint32_t number;                 /* from 1, in the order in which statements are read */
+  uint32_t number;                 /* from 1, in parsing order */
   unsigned status;                 /* enum flow_status */
   unsigned marks;                  /* enum ir_location_flag, from labels */
-  const struct promela_stmt *stmt; /* what it came from */
+  const struct promela_stmt *stmt; /* the statement that it was built from */
   const char *name;                /* its label, or NULL */
   struct flow_node *next;
-  struct flow_sequences parts;   /* options; the body; body and escape */
+  /* CHOICE: the options; GROUP, DSTEP: the body; UNLESS: body, escape */
+  struct flow_sequences parts;
   bool is_loop;                  /* CHOICE */
-  bool is_wrapped;               /* UNLESS: it has got a block around it for its label */
-  struct flow_sequences escapes; /* those that apply here, in the order of attachment */
-  struct flow_node *dstep;       /* the d_step that it is inside of */
+  bool is_wrapped;               /* UNLESS: a GROUP was put around it to carry its label */
+  struct flow_sequences escapes; /* the escape sequences that apply here, innermost first */
+  struct flow_node *dstep;       /* the enclosing d_step, or NULL */
   bool is_linked;
-  struct flow_node *to; /* where its step leads; NULL: nowhere (END) */
+  struct flow_node *to; /* the target of its step; NULL for END */
   struct flow_edges edges;
-  uint32_t location; /* FLOW_NOWHERE: never reached */
+  uint32_t location; /* FLOW_UNREACHABLE if it is no reachable location */
 };
 
 #define FLOW_NOWHERE 0xFFFFFFFFu
@@ -112,55 +114,59 @@ struct flow {
   struct {
     const struct promela_label **at;
     uint32_t n, capacity;
-  } remote; /* labels that other processes ask about */
+  } remote; /* labels named by remote references */
   struct flow_sequence body;
   struct flow_node *start;
   uint32_t n_locations;
   struct flow_node **location; /* by number */
 };
 
-/* The automaton of the flow's proctype. False after a report. */
+/* Builds the automaton of the flow's proctype. Returns false after reporting an error. */
 bool flow_make(struct flow *);
 
-/* The node that the label is in front of. */
+/* The node that carries the label, or NULL. */
 struct flow_node *flow_labelled(const struct flow *, const struct promela_label *);
 
-/* Whether who is in front of the first is in front of the second, too: it is the same node, or
- * the first one in the block. */
+/* Whether the first node is the second, or a block that begins with it, possibly nested. A
+ * process at the first is then at the second too. */
 bool flow_begins_with(const struct flow_node *, const struct flow_node *);
 
-/* Where a process is that arrives at the node. */
+/* Follows gotos, joins and loop exits from the node to the location where a process stops. If
+ * `status`, that of the arriving step, has FLOW_ATOMIC, the path does not leave the atomic
+ * sequence. Reports a cycle of jumps as an error. */
 struct flow_node *flow_arrive(struct flow *, struct flow_node *, unsigned status);
 
-/* Of a DSTEP: the steps that it can begin with, in order. If there is one, the d_step's edge
- * does it and leads to where it leads; if there are more, the edge leads to a location
- * inside that chooses: *inside is its node, else NULL. */
+/* The steps that a DSTEP can begin with, in order. If there is exactly one, the d_step's edge
+ * executes it and *inside is NULL. Otherwise the edge leads to the inner location *inside,
+ * which chooses among them. */
 const struct flow_edges *flow_guards(const struct flow_node *, struct flow_node **inside);
-/* Whether this one of them is an option of a selection inside of the d_step. */
+/* Whether `step`, one of a DSTEP's guards, is an option of a selection inside the d_step. */
 bool flow_chooses(const struct flow_node *, const struct flow_node *step);
 
-/* ---- between the files ---- */
+/* ---- internal to flow/ ---- */
 
 void flow_build(struct flow *);
 bool flow_link(struct flow *);
 
-/* Of CHOICE and GROUP: the node whose step (or steps) an option begins with. */
+/* The node that a sequence begins with, skipping JOIN and UNLESS nodes. */
 struct flow_node *flow_start(const struct flow_sequence *);
 
+/* Whether the node is an expression statement with this constant value (1 for skip). */
 bool flow_is_constant(const struct flow_node *, int32_t value);
 
-/* The escape applies at the sequence and all that is inside of it. */
+/* Makes the escape apply to all nodes of the sequence, nested ones included. */
 void flow_attach(struct flow *, struct flow_sequence *to, struct flow_sequence *escape);
-/* All of the sequence keeps control, and belongs to the d_step if there is one. */
+/* Marks all nodes of the sequence as FLOW_ATOMIC and, if `dstep` is not NULL, as inside it. A
+ * d_step nested in another becomes a plain GROUP. */
 void flow_walk_atomic(struct flow_sequence *, struct flow_node *dstep);
-/* Control is given back after its last step. */
+/* Makes the last step of an atomic sequence release control. */
 void flow_end_atomic(struct flow_sequence *);
 
-/* Whether a SELECT is written the way that Spin makes one step of, if the values are not too
- * many. (An element or a field it refuses.) */
+/* Whether a SELECT is written so that Spin makes it one step, given few enough values. (Spin
+ * rejects an array element or field as its target.) */
 bool flow_is_plain_select(const struct promela_stmt *);
-/* The number of values that one step chooses among; 0: it takes a loop. Notes where Spin
- * differs. */
+/* The number of values that a SELECT chooses among in one step, or 0 if it needs a loop.
+ * Reports a remark where Spin differs. */
 uint32_t flow_select_values(struct flow *, const struct promela_stmt *);
 
 #endif

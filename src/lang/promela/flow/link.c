@@ -1,8 +1,8 @@
-/* link.c - where each step leads.
+/* link.c - finds the target location of each step.
  *
  * A step leads past gotos, breaks and the ends of selections and loops to the next real
- * statement. Inside an atomic sequence it does not lead past its end: there a step of its
- * own gives the control back.
+ * statement. Inside an atomic sequence it does not lead past the sequence's end, where a
+ * separate step releases control.
  */
 #include "lang/promela/flow/flow.h"
 
@@ -45,6 +45,7 @@ struct flow_node *flow_start(const struct flow_sequence *s) {
   }
 }
 
+/* The node that a jump, join, exit or unless passes control to; NULL for any other node. */
 static struct flow_node *hop(const struct flow *f, const struct flow_node *node) {
   switch (node->kind) {
   case FLOW_GOTO:
@@ -59,8 +60,7 @@ static struct flow_node *hop(const struct flow *f, const struct flow_node *node)
   }
 }
 
-/* Follows a way and notices when it comes back to itself (Brent's method: the mark is set
- * anew after one, two, four … hops). */
+/* Detects a cycle along a path by Brent's method: the mark moves after 1, 2, 4, … hops. */
 struct way {
   const struct flow_node *mark;
   uint32_t hops, most;
@@ -99,8 +99,8 @@ struct flow_node *flow_arrive(struct flow *f, struct flow_node *node, unsigned s
   return at;
 }
 
-/* Inside a d_step nothing but real statements is a step. Where the way leads out, the
- * rest of it is that of the d_step as a whole. */
+/* Like flow_skip_jumps(), but inside a d_step, where only real statements are steps. Once the
+ * path leaves the d_step, it continues with the status of the d_step as a whole. */
 static struct flow_node *arrive_inside(struct flow *f, struct flow_node *node,
                                        const struct flow_node *dstep) {
   struct flow_node *at = node;
@@ -119,7 +119,7 @@ static struct flow_node *arrive_inside(struct flow *f, struct flow_node *node,
 
 /* ---- gotos between atomic sequences ---- */
 
-/* A goto out of an atomic sequence gives control away; one into another keeps it. */
+/* A goto out of an atomic sequence releases control; a goto into another one keeps it. */
 static void patch(const struct flow *f, struct flow_sequence *s) {
   const unsigned inside = FLOW_ATOMIC | FLOW_LAST;
   for (struct flow_node *node = s->first; node != NULL; node = node->next) {
@@ -194,8 +194,8 @@ static void link_sequence(struct flow *f, struct flow_sequence *s) {
   }
 }
 
-/* Blocks hang together before any way is followed: a jump may lead past the end of a block
- * that is linked later. */
+/* Connects the end of each block to the node after it. This must precede all linking, because a
+ * jump may lead past the end of a block that is linked later. */
 static void tie_ends(struct flow *f) {
   for (uint32_t i = f->nodes.n; i-- > 0;) {
     struct flow_node *node = f->nodes.at[i];

@@ -1,4 +1,4 @@
-/* reach.c - what a whole statement does to the nodes inside: escapes and atomic sequences. */
+/* reach.c - propagates escapes and atomicity from a compound statement to its inner nodes. */
 #include "lang/promela/flow/flow.h"
 
 #include <stddef.h>
@@ -43,7 +43,6 @@ void flow_walk_atomic(struct flow_sequence *s, struct flow_node *dstep) {
   }
 }
 
-/* Control is given back after the last step. */
 void flow_end_atomic(struct flow_sequence *s) {
   struct flow_node *last = s->last;
   if (last->kind == FLOW_GROUP) {

@@ -1,15 +1,15 @@
-/* select.c - whether a select is one step or a loop.
+/* select.c - decides whether a select is one step or a loop.
  *
- * By the language reference few values are one step; here where both ends are single numbers.
- * Spin looks at the text: the ends must be plain numbers, the name must have no underscore,
- * and in an inline it is always a loop.
+ * By the language reference, a select over few values is one step. That is done here if both
+ * bounds are constants. Spin goes by the text instead: the bounds must be literals, the
+ * variable's name must have no underscore, and inside an inline it always makes a loop.
  */
 #include "lang/promela/flow/flow.h"
 #include "lang/promela/parse/remark.h"
 
 #include <string.h>
 
-/* select over at most this many constants is a choice among them. */
+/* The largest number of values that one step chooses among. */
 #define SELECT_MAX 33
 
 bool flow_is_plain_select(const struct promela_stmt *stmt) {

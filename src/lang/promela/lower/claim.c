@@ -1,17 +1,16 @@
-/* claim.c - never claims as automata, and the choice among a model's claims.
+/* claim.c - turns never claims into automata, and selects among a model's claims.
  *
- * A never claim is an automaton already: its places of control are the states, and a step
- * is an edge that reads the state that the system is in. As Spin runs it, the claim makes the
- * first step of all, and then one before each step of the system; an atomic sequence or a
- * d_step of it is one step, all of it in the same state of the system; a place that accepts is
- * one with a label accept, in the claim or, as Spin has it, in any process; and its end, or a
- * label end, is an error when it is reached. So nothing of it is left to be run but to read a
- * letter.
+ * A never claim already is an automaton: its control locations are the states, and its steps
+ * are edges that test the system's state. The semantics are Spin's. The claim moves first, and
+ * then before each step of the system. An atomic sequence or d_step in it is a single step,
+ * evaluated in one system state. A state accepts if the claim, or any process, is at an accept
+ * label. Reaching the claim's end or an end label is an error. So all statements are compiled
+ * away, and an edge only tests a conjunction of atoms and negated atoms (a cube).
  *
- * The variables of a claim are globals that nobody else knows, and what it does to them are
- * changes. Then what it reads within an atomic sequence depends on what it did there, so that
- * an edge is one statement, and its places inside of a sequence are states that are left at
- * once: each place is there twice, as one where the claim stops and as one where it goes on.
+ * A claim's variables are globals that nothing else uses, and its assignments become `changes`.
+ * With those, a condition in an atomic sequence depends on the assignments before it. Each edge
+ * is then a single statement, and each location yields two states: one in which the claim
+ * stops, and a transient one, inside an atomic sequence, that is left at once.
  */
 #include "lang/promela/lower/lower.h"
 
@@ -19,13 +18,13 @@
 
 #include <string.h>
 
-enum { MOST_STEPS = 64, MOST_EDGES = 1000 }; /* of an atomic sequence; of one state */
+enum { MOST_STEPS = 64, MOST_EDGES = 1000 }; /* per atomic sequence; per state */
 
 struct claiming {
   struct promela_lower *l;
   const struct lower_frame *frame;
-  uint32_t first;             /* atom */
-  struct claim_cube accepted; /* a process is at a label accept; yes is 0: no label is there */
+  uint32_t first;             /* index of the claim's first atom */
+  struct claim_cube accepted; /* some process is at an accept label; empty if there are none */
   struct {
     struct claim_edge *at;
     uint32_t n, capacity;
@@ -34,12 +33,12 @@ struct claiming {
     struct ts_fault *at;
     uint32_t n, capacity;
   } faults;
-  bool is_stepwise; /* an edge is one statement, as the claim changes variables */
-  uint32_t from;    /* the state whose edges are made */
-  const char *why;  /* it cannot be run, or NULL */
+  bool is_stepwise; /* the claim changes variables, so each edge is one statement */
+  uint32_t from;    /* the state whose edges are being built */
+  const char *why;  /* why the claim cannot be run, or NULL */
 };
 
-/* What has been read on the way through an atomic sequence. */
+/* The conditions, fault and change accumulated along a path through an atomic sequence. */
 struct reached {
   struct claim_cube cube;
   uint32_t fault, change, steps;
@@ -50,7 +49,7 @@ static void refuse(struct claiming *c, const char *why) {
     c->why = why;
 }
 
-/* Both; false: nothing is both. */
+/* Conjoins b to *a. Returns false if the result is unsatisfiable. */
 static bool meet(struct claim_cube *a, struct claim_cube b) {
   a->yes |= b.yes;
   a->no |= b.no;
@@ -78,7 +77,8 @@ static void push_edge(struct claiming *c, const struct reached *r, uint32_t to,
     refuse(c, "a step of it may go too many ways");
 }
 
-/* In a state that accepts, or where a process is at a label accept, the edge has the mark. */
+/* Adds the edge, marked as accepting if its source accepts. If that depends on a process being
+ * at an accept label, adds one edge for each case. */
 static void push_edges(struct claiming *c, const struct reached *r, uint32_t to) {
   const bool stops = c->from < c->frame->flow.n_locations;
   const bool accepts = stops && (c->frame->flow.location[c->from]->marks & IR_ACCEPTING) != 0;
@@ -96,7 +96,7 @@ static void push_edges(struct claiming *c, const struct reached *r, uint32_t to)
 
 static void expand(struct claiming *c, const struct flow_node *node, const struct reached *r);
 
-/* After the step of an origin. */
+/* Continues after the step of `origin`: ends the edge, or follows the atomic sequence. */
 static void arrive(struct claiming *c, const struct flow_node *origin,
                    const struct reached *r) {
   const struct flow_node *dstep = origin->dstep, *to = origin->to;
@@ -125,7 +125,7 @@ static uint32_t fault_of(struct claiming *c, const struct promela_stmt *stmt) {
   return c->faults.n;
 }
 
-/* The step goes on whatever the condition is. */
+/* An assertion never blocks: it yields a path on which it holds, and one with a fault. */
 static void assertion(struct claiming *c, const struct flow_node *origin,
                       const struct reached *r) {
   struct claim_cube holds;
@@ -147,7 +147,7 @@ static bool is_else(const struct flow_node *origin) {
   return origin->kind == FLOW_STEP && origin->stmt->kind == PROMELA_ELSE;
 }
 
-/* What the step waits for. False: it can never be taken. */
+/* Sets *cube to the step's guard. Returns false if the step is never executable. */
 static bool guard_of(struct claiming *c, const struct flow_node *origin,
                      struct claim_cube *cube) {
   bool many = false;
@@ -160,7 +160,8 @@ static bool guard_of(struct claiming *c, const struct flow_node *origin,
   return may;
 }
 
-/* The step, or the d_step, cannot be taken: adds what this asks for. False: it always can. */
+/* Conjoins to *cube the condition that the step or d_step is blocked. Returns false if the
+ * result is unsatisfiable. */
 static bool cannot(struct claiming *c, const struct flow_node *origin,
                    struct claim_cube *cube) {
   struct claim_cube one;
@@ -173,8 +174,9 @@ static bool cannot(struct claiming *c, const struct flow_node *origin,
   return true;
 }
 
-/* None of the options before this one can be taken; `only_escapes`: those of other escape
- * sequences, which go first. */
+/* Sets *cube to the condition that all edges before index `before` are blocked. With
+ * `only_escapes`, only those of other escape sequences count, as they have priority. Returns
+ * false if it is unsatisfiable. */
 static bool none_before(struct claiming *c, const struct flow_edges *list, uint32_t before,
                         bool only_escapes, struct claim_cube *cube) {
   *cube = (struct claim_cube){0, 0};
@@ -192,7 +194,7 @@ static bool changes(const struct promela_stmt *stmt) {
          stmt->kind == PROMELA_DECREMENT || stmt->kind == PROMELA_DECLARE;
 }
 
-/* Whether the target is a variable of the claim, or a global that no process looks at. */
+/* Whether the target is a variable of the claim, or a global that no process uses. */
 static bool is_own(const struct claiming *c, const struct promela_stmt *stmt) {
   const struct promela_expr *e = stmt->target;
   while (e != NULL && e->kind == PROMELA_FIELD)
@@ -244,7 +246,8 @@ static void take(struct claiming *c, const struct flow_node *origin, const struc
   }
 }
 
-/* The ways on from a place. Inside of a d_step the first one that can be taken is. */
+/* Follows every edge from a location. Inside a d_step, only the first executable one is
+ * taken. */
 static void expand(struct claiming *c, const struct flow_node *node, const struct reached *r) {
   const struct flow_edges *list = &node->edges;
   for (uint32_t i = 0; i < list->n && c->why == NULL; i++) {
@@ -290,7 +293,8 @@ static void make_edges(struct claiming *c, struct claim *claim) {
   claim->is_error = is_error;
 }
 
-/* The last two faults of a claim with variables: see ts/product/claim_steps.c. */
+/* Appends the two limit faults that ts/product/claim_steps.c expects at the end, for a claim
+ * with variables. */
 static void add_limits(struct claiming *c) {
   const struct ts_place place = ir_place(c->frame->proctype->span);
   *ARENA_PUSH(c->l->arena, &c->faults) =
@@ -311,6 +315,7 @@ static bool changes_anything(const struct flow *f) {
   return false;
 }
 
+/* Builds the automaton of a never claim. Returns why it cannot be run, or NULL. */
 static const char *make_never(struct promela_lower *l, struct lower_frame *frame,
                               struct claim *claim) {
   struct claiming c = {.l = l, .frame = frame, .first = l->ir.atoms.n};
@@ -340,9 +345,9 @@ static const char *make_never(struct promela_lower *l, struct lower_frame *frame
   return c.why;
 }
 
-/* ---- all ---- */
+/* ---- selection ---- */
 
-/* Whether somebody asks for this claim or formula. */
+/* Whether the options select this claim or formula. By default all are selected. */
 static bool is_chosen(const struct language_options *o, const char *name) {
   for (uint32_t i = 0; i < o->n_claims; i++)
     if (strcmp(o->claim[i], name) == 0)
@@ -350,7 +355,7 @@ static bool is_chosen(const struct language_options *o, const char *name) {
   return o->n_claims == 0;
 }
 
-/* The same; what is not is noted. */
+/* Like is_chosen(), for a name or its alias, and records a claim that is not selected. */
 static bool is_taken(struct promela_lower *l, const struct language_options *o,
                      const char *name, const char *alias) {
   const bool taken = is_chosen(o, name) || (alias != NULL && is_chosen(o, alias));
@@ -366,8 +371,8 @@ static void add(struct promela_lower *l, const struct claim *claim, const char *
     l->ir.unchecked[l->ir.n_unchecked++] = arena_printf(l->arena, "%s (%s)", claim->what, why);
 }
 
-/* A state that accepts whatever follows is an error at once, so no cycle is needed to find it.
- */
+/* Makes each state that accepts every continuation an error state, so that the violation is
+ * found without a cycle search. */
 static void fail_early(struct arena *arena, struct claim *claim) {
   uint8_t *is_error = ARENA_ARRAY(arena, claim->n_states, uint8_t);
   for (uint32_t i = 0; i < claim->first[claim->n_states]; i++)

@@ -1,11 +1,12 @@
-/* embedded.c - C text in a Promela model: what it may name, and what it keeps in the state.
+/* embedded.c - finds out which variables and features embedded C uses.
  *
- * As Spin has it, C text sees the globals as members of `now`, and of the process whose step it
- * is the variables as members of *Pname. A piece of text is not understood here, only its
- * identifiers are: what follows `now.` and `Pname->`. Text that uses either in another way may
- * mean all of it, and so may text that includes a file of the user's. What is named outside of
- * processes, where functions are, is named by each piece. So is every variable whose address
- * some piece may take, because any piece may then reach it through a pointer.
+ * As in Spin, C text sees the globals as members of `now`, and the locals of the executing
+ * process as members of *Pname. The text is not parsed; only the identifiers after `now.` and
+ * `Pname->` are examined. Text that uses `now` or `Pname` in any other way, or includes a
+ * user's file, may access all of their members. Variables mentioned outside processes, where
+ * functions are defined, count as used by every fragment (c_code or c_expr). So does each
+ * variable whose address some fragment may take, since any other may then reach it through a
+ * pointer.
  */
 #include "lang/promela/lower/embedded.h"
 
@@ -14,7 +15,7 @@
 #include <ctype.h>
 #include <string.h>
 
-enum { MOST_INCLUDED = 40 }; /* files in files */
+enum { MOST_INCLUDED = 40 }; /* depth of nested includes */
 
 /* ---- identifiers ---- */
 
@@ -22,7 +23,7 @@ static bool is_letter(char c) {
   return isalnum((unsigned char)c) || c == '_';
 }
 
-/* After a comment, a string or a character that begins here; the same place: none does. */
+/* Skips a comment, string or character literal. Returns `at` if none begins there. */
 static const char *skip_other(const char *at) {
   if (at[0] == '/' && at[1] == '/')
     return at + strcspn(at, "\n");
@@ -67,7 +68,7 @@ static bool is_word(const struct embedded_word *w, const char *name) {
   return strlen(name) == w->length && memcmp(w->at, name, w->length) == 0;
 }
 
-/* The name of a member that follows; false: none does. */
+/* Finds the member name after `w` and `link` ("." or "->"). Returns false if there is none. */
 static bool member_after(const struct embedded_word *w, const char *link,
                          struct embedded_word *member) {
   if (strncmp(w->next, link, strlen(link)) != 0)
@@ -78,7 +79,7 @@ static bool member_after(const struct embedded_word *w, const char *link,
 
 /* ---- names ---- */
 
-/* Pname, as Spin writes it: the name after "P", and Pinit. */
+/* Whether the word is Spin's name for the proctype's locals: Pname, or Pinit. */
 static bool is_frame(const struct embedded_word *w, const struct lower_frame *f) {
   const char *name = embedded_frame_name(f);
   return w->length == strlen(name) + 1 && w->at[0] == 'P' &&
@@ -89,8 +90,8 @@ const char *embedded_frame_name(const struct lower_frame *f) {
   return f->proctype->kind == PROMELA_INIT ? "init" : f->proctype->name;
 }
 
-/* What a text names: a global (process NULL) or a variable of the process, or all of them
- * (member NULL). */
+/* A callback for each variable that C text mentions: a global (process NULL) or a local of the
+ * process. If member is NULL, the text may access all of them. */
 struct names {
   void (*name)(void *context, const struct ir_process *, const struct embedded_word *member);
   void *context;
@@ -119,7 +120,7 @@ static void scan(const struct promela_lower *l, const char *text, const struct n
   }
 }
 
-/* ---- before there are variables ---- */
+/* ---- the scan before variables are created ---- */
 
 static void note_global(void *context, const struct ir_process *process,
                         const struct embedded_word *member) {
@@ -153,7 +154,8 @@ static void note_random(struct ir_embedded *c, const char *text) {
       }
 }
 
-/* What Cairn provides of pan's own names, unless the text defines them itself. */
+/* Records which of the pan functions that Cairn provides are used, and which the text defines
+ * itself. */
 static void note_pan(struct ir_embedded *c, const char *text) {
   struct embedded_word w = {.at = text};
   while (embedded_next_word(&w)) {
@@ -168,9 +170,8 @@ static void note_pan(struct ir_embedded *c, const char *text) {
   }
 }
 
-/* A file in quotes that C text includes is read along, and those that it includes: what was
- * read is part of what the model is known by. One that is not beside the text is the
- * compiler's. */
+/* Reads the files that C text includes in quotes, recursively, which makes them part of the
+ * model's identity. A file not found relative to `beside` is left to the C compiler. */
 static void read_included(struct promela_lower *l, const char *text, const char *beside,
                           uint32_t depth) {
   struct embedded_word w = {.at = text};
@@ -197,7 +198,8 @@ static void read_included(struct promela_lower *l, const char *text, const char 
   }
 }
 
-/* What would run beside the search, or between its signals and those who handle them. */
+/* Functions that would start threads or processes, or disturb the search's signals or control
+ * flow. */
 static const char *const refused[] = {
     "pthread_create", "thrd_create", "fork",   "vfork",   "clone",      "posix_spawn",
     "posix_spawnp",   "execl",       "execlp", "execle",  "execv",      "execvp",
@@ -219,7 +221,7 @@ static bool refuse_calls(struct promela_lower *l, const char *text, struct span 
   return false;
 }
 
-/* False: there was an error, and it is enough. */
+/* Whether embedded C is allowed and no error has occurred. Reports a missing --allow-c once. */
 static bool may_run(struct promela_lower *l, struct span span) {
   if (l->allows_c || l->has_failed)
     return !l->has_failed;
@@ -288,7 +290,7 @@ void lower_note_parts(struct promela_lower *l) {
       lower_note_c(l, l->model->c_parts.at[i].text[k], l->model->c_parts.at[i].span);
 }
 
-/* ---- pieces ---- */
+/* ---- fragments ---- */
 
 const struct ir_piece *lower_piece(struct promela_lower *l, const char *text,
                                    const char *precondition, struct span span,
@@ -365,7 +367,7 @@ static uint32_t count_escapes(const struct ir_embedded *c) {
   return n;
 }
 
-/* An address taken in a later piece affects the earlier ones, which are then resolved again. */
+/* An address taken in a later fragment affects the earlier ones, so they are resolved again. */
 void lower_resolve(struct promela_lower *l) {
   struct ir_embedded *c = l->ir.embedded;
   if (c == NULL)

@@ -1,9 +1,9 @@
-/* exclusive.c - xr and xs: which channels a process claims for itself.
+/* exclusive.c - xr and xs: the channels that a process claims for exclusive use.
  *
- * A claim holds as long as its process lives, wherever it is written. Where channels are used
- * is noted as expressions are made (lower_use). As in Spin, nempty counts as a receive and
- * nfull as a send; len, empty, full and polls count as both. What is made of this:
- * ir/deps/exclusive.c.
+ * A claim holds for the whole life of its process, wherever it is written. lower_use() records
+ * the uses of channels while expressions are lowered. As in Spin, nempty counts as a receive
+ * and nfull as a send; len, empty, full and polls count as both. ir/deps/exclusive.c evaluates
+ * the claims and uses.
  */
 #include "lang/promela/lower/lower.h"
 

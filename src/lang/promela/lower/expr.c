@@ -1,4 +1,4 @@
-/* expr.c - expressions, and receives, which a poll is made of. */
+/* expr.c - lowers expressions, and also receives, since a poll contains one. */
 #include "lang/promela/lower/lower.h"
 
 #include <string.h>
@@ -11,7 +11,7 @@ struct lower_home *lower_find(struct promela_lower *l, const struct promela_vari
   return &l->frame[v->owner->index].home[v->index];
 }
 
-/* The indices on the way to a field, from the outside. */
+/* One array index on the path to a field. A path lists them from the outermost on. */
 struct level {
   struct ir_expr *index;
   uint32_t length;
@@ -54,7 +54,8 @@ static bool is_inside(const struct level *level) {
          (uint32_t)level->index->value < level->length;
 }
 
-/* One index is checked by the element itself; of several each on its own. */
+/* The index of level i. The element access checks a single index itself; with several levels,
+ * each needs its own bounds check before they are combined. */
 static struct ir_expr *checked(struct promela_lower *l, const struct path *path, uint32_t i) {
   const struct level *level = &path->levels.at[i];
   if (path->levels.n == 1 || is_inside(level))
@@ -77,7 +78,7 @@ static struct ir_expr *path_index(struct promela_lower *l, const struct path *pa
 
 static struct ir_expr *path_expr(struct promela_lower *l, const struct path *path,
                                  struct span span) {
-  const bool is_element = path->levels.n > 0; /* an array on the way makes it one */
+  const bool is_element = path->levels.n > 0; /* some level is an array */
   struct ir_expr *e = lower_new(l, is_element ? IR_ELEMENT : IR_VARIABLE, span);
   e->variable = path->home->variable;
   if (is_element)
@@ -85,7 +86,7 @@ static struct ir_expr *path_expr(struct promela_lower *l, const struct path *pat
   return e;
 }
 
-/* The value of a constant, or of a variable that still has its initial value. */
+/* Folds a variable to its value if it is constant, or while initial values are evaluated. */
 static struct ir_expr *known_value(struct promela_lower *l, struct ir_expr *e) {
   const struct ir_variable *v = e->variable;
   if (!v->is_const && !l->initialising)
@@ -96,6 +97,7 @@ static struct ir_expr *known_value(struct promela_lower *l, struct ir_expr *e) {
   return known ? lower_constant(l, v->initial[e->a->value], e->span) : e;
 }
 
+/* Appends an expression for each scalar below the path. */
 static void flatten(struct promela_lower *l, struct path *path, struct span span,
                     struct lower_exprs *list) {
   if (path->home->variable != NULL) {
@@ -224,7 +226,8 @@ static struct ir_expr *matching(struct promela_lower *l, struct ir_expr *value,
   return match;
 }
 
-/* What must match, and what takes the value; a structure does so field by field. */
+/* Lowers one argument of a receive: a value to match, or a target to assign. A struct is
+ * flattened into its scalars. */
 static void lower_pattern(struct promela_lower *l, const struct promela_expr *e,
                           struct lower_exprs *values) {
   const bool is_eval = e->kind == PROMELA_EVAL;
@@ -261,7 +264,8 @@ struct ir_operation *lower_receive(struct promela_lower *l, struct span span,
   return o;
 }
 
-/* len, and what all questions about a channel are made of. */
+/* The length or free capacity of a channel, on which all channel tests are built. Records the
+ * use for xr and xs. */
 static struct ir_expr *of_channel(struct promela_lower *l, enum ir_expr_kind about,
                                   const struct promela_expr *e) {
   struct ir_expr *result = with_operand(l, about, e);
@@ -279,7 +283,7 @@ static struct ir_expr *about_channel(struct promela_lower *l, enum ir_expr_kind 
   return lower_binary(l, test, of_channel(l, about, e), lower_constant(l, 0, e->span));
 }
 
-/* A rendezvous channel has no messages, and is empty and not full. */
+/* A rendezvous channel has no free capacity but is never full, hence the test for messages. */
 static struct ir_expr *is_full(struct promela_lower *l, const struct promela_expr *e) {
   struct ir_expr *messages = about_channel(l, IR_LENGTH, IR_GT, e);
   return lower_binary(l, IR_AND, messages, about_channel(l, IR_ROOM, IR_EQ, e));
@@ -305,15 +309,15 @@ static struct ir_expr *at_location(struct promela_lower *l, const struct promela
   return result;
 }
 
-/* NULL stands for what is never so. */
+/* a || b, where NULL stands for false. */
 static struct ir_expr *either(struct promela_lower *l, struct ir_expr *a, struct ir_expr *b) {
   if (a == NULL || b == NULL)
     return a == NULL ? b : a;
   return lower_binary(l, IR_OR, a, b);
 }
 
-/* Whether the process is at this one of the labels, or in front of blocks that begin with it;
- * NULL: it never is. */
+/* The condition that the process is at this label, or at a block that begins with it. NULL if
+ * it never is. */
 static struct ir_expr *at_label(struct promela_lower *l, const struct promela_expr *e,
                                 const struct promela_label *label) {
   struct flow *flow = &l->frame[e->proctype->index].flow;
@@ -345,7 +349,7 @@ static struct ir_expr *refuse(struct promela_lower *l, const struct promela_expr
   return lower_constant(l, 0, e->span);
 }
 
-/* False in an initial value that names a variable of a later declaration. */
+/* Whether the variable has been created. An initial value may name one that has not. */
 static bool has_home(const struct promela_lower *l, const struct promela_expr *e) {
   while (e->kind == PROMELA_FIELD)
     e = e->b;
@@ -380,7 +384,7 @@ static struct ir_expr *process_count(struct promela_lower *l, const struct prome
   return sum;
 }
 
-/* That of the command line may be the first C of the model. */
+/* A command-line condition may contain the model's first embedded C. */
 static struct ir_expr *c_expr(struct promela_lower *l, const struct promela_expr *e) {
   if (l->ir.embedded == NULL)
     lower_embedded(l);
@@ -391,7 +395,7 @@ static struct ir_expr *c_expr(struct promela_lower *l, const struct promela_expr
   return x;
 }
 
-/* ---- all ---- */
+/* ---- dispatch ---- */
 
 static struct ir_expr *lower_other(struct promela_lower *l, const struct promela_expr *e) {
   switch (e->kind) {
@@ -426,7 +430,7 @@ static struct ir_expr *lower_other(struct promela_lower *l, const struct promela
   }
 }
 
-/* With the sign in the text that reports show. */
+/* Lowers a unary operator. The span includes the operator, for reports. */
 static struct ir_expr *lower_sign(struct promela_lower *l, const struct promela_expr *e) {
   struct ir_expr *x = lower_unary(l, operator_of(e->kind), lower_expr(l, e->a));
   x->span = e->span;

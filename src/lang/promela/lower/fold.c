@@ -1,4 +1,4 @@
-/* fold.c - expressions of the model, constants worked out. */
+/* fold.c - constructors of IR expressions, with constant folding. */
 #include "lang/promela/lower/lower.h"
 
 struct ir_expr *lower_new(struct promela_lower *l, enum ir_expr_kind kind, struct span span) {
@@ -24,7 +24,7 @@ struct ir_expr *lower_unary(struct promela_lower *l, enum ir_expr_kind kind,
   return e;
 }
 
-/* The left side decides alone. */
+/* Whether the constant operand `a` alone determines the value of && or ||. */
 static bool decides(enum ir_expr_kind kind, const struct ir_expr *a, int32_t *value) {
   if (a->kind != IR_CONST || (kind != IR_AND && kind != IR_OR))
     return false;
@@ -32,7 +32,7 @@ static bool decides(enum ir_expr_kind kind, const struct ir_expr *a, int32_t *va
   return (a->value != 0) == (kind == IR_OR);
 }
 
-/* Evaluating it cannot fail for a reason that only the run knows. */
+/* Whether evaluation cannot fail for a reason that is known only at run time. */
 static bool is_harmless(const struct ir_expr *e) {
   switch (e->kind) {
   case IR_CONST:
@@ -56,7 +56,8 @@ static bool is_harmless(const struct ir_expr *e) {
   }
 }
 
-/* The right side alone decides. Models ask a[4] == 0 && N == 5, with an array of N. */
+/* Whether the right operand determines the value and the left can be dropped. Models contain
+ * tests like a[4] == 0 && N == 5, where `a` has N elements. */
 static bool decides_behind(enum ir_expr_kind kind, const struct ir_expr *a,
                            const struct ir_expr *b, int32_t *value) {
   return decides(kind, b, value) && is_harmless(a);

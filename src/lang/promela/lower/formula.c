@@ -1,8 +1,8 @@
-/* formula.c - inline formulas as trees of the logic, and conditions as atoms of claims.
+/* formula.c - turns ltl blocks into LTL syntax trees, and conditions into atoms of claims.
  *
- * What has no temporal operator inside is one atom, so that its parts are evaluated one after
- * the other as everywhere in Promela: in [] (i < N && a[i] > 0) the index is fine. Only
- * negation is taken off, for p and !p are then the same atom.
+ * A maximal subformula without temporal operators becomes one atom, so that it is evaluated
+ * with short-circuiting as everywhere in Promela: [] (i < N && a[i] > 0) never indexes out of
+ * bounds. Only outer negations are stripped, so that p and !p share an atom.
  */
 #include "lang/promela/lower/lower.h"
 
@@ -47,7 +47,7 @@ static struct ir_expr *negation(struct promela_lower *l, struct ir_expr *e) {
   return lower_unary(l, IR_NOT, e);
 }
 
-/* A condition with the signs of formulas, but without time. */
+/* Lowers a condition without temporal operators, which may contain -> and <->. */
 static struct ir_expr *condition_of(struct promela_lower *l, const struct promela_expr *e) {
   switch (e->kind) {
   case PROMELA_NOT:
@@ -143,7 +143,8 @@ static enum ltl_op operator_of(enum promela_expr_kind kind) {
   }
 }
 
-/* An atom that has the span of the formula `around` it comes out of the same macro. */
+/* Turns a condition into a leaf. If it has the same span as the enclosing formula (`around`),
+ * both come from one macro, and the atom has no source text of its own. */
 static const struct ltl_node *atom_of(struct reading *r, const struct promela_expr *e,
                                       struct span around) {
   struct arena *arena = r->l->arena;

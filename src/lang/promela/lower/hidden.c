@@ -1,13 +1,13 @@
-/* hidden.c - which hidden variables really are no part of the state.
+/* hidden.c - decides which hidden variables can be left out of the state.
  *
- * One that nothing assigns to is a constant already (variables.c). One whose value passes
- * from one stored state to the next has to be kept in the state, for else a process would
- * not find what was written; and so has one that a claim, a trace or a formula asks about.
+ * One that is never assigned is already a constant (variables.c). One whose value is carried
+ * from one stored state to the next must stay in the state, or a process would not read what
+ * was written. So must one that a claim, trace or formula mentions.
  */
 #include "lang/promela/lower/lower.h"
 #include "lang/promela/parse/remark.h"
 
-/* All scalars of a home. `any`: one is kept in the state. */
+/* Decides for all scalars of a variable. Sets *any_kept if one stays in the state. */
 static void settle(struct promela_lower *l, const struct lower_home *home, bool claimed,
                    bool *any) {
   struct ir_variable *v = home->variable;

@@ -1,5 +1,4 @@
-/* labels.c - the claims that the accept and progress labels of processes make.
- */
+/* labels.c - the claims implied by the accept and progress labels of processes. */
 #include "lang/promela/lower/lower.h"
 
 bool lower_has_accept_labels(const struct promela_lower *l) {
@@ -15,7 +14,7 @@ struct ir_expr *lower_accepted(struct promela_lower *l) {
   return lower_new(l, IR_ACCEPTED, (struct span){l->model->source, 0, 0});
 }
 
-/* Spin's: do :: true :: np_ -> break od; accept: do :: np_ od */
+/* The same claim as Spin's: do :: true :: np_ -> break od; accept: do :: np_ od */
 void lower_progress_claim(struct promela_lower *l) {
   static const struct claim_cube cube[] = {{0, 0}, {1, 0}};
   static const struct claim_edge edge[] = {
@@ -37,7 +36,7 @@ void lower_progress_claim(struct promela_lower *l) {
                                                         .has_cycles = true};
 }
 
-/* A copy of the edge for the letters in which the atom has this value. */
+/* A copy of the edge, restricted to the literal `atom`. It accepts if that is positive. */
 static struct claim_edge narrowed(struct arena *arena, struct claim_edge edge,
                                   struct claim_cube atom) {
   struct claim_cube *cube = ARENA_ARRAY(arena, edge.n_cubes, struct claim_cube);

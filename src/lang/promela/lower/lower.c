@@ -1,4 +1,4 @@
-/* lower.c - the order of the passes. */
+/* lower.c - runs the lowering passes in order, and checks the model's limits. */
 #include "lang/promela/lower/lower.h"
 
 #include "ir/embedded.h"
@@ -38,7 +38,7 @@ static void make_frames(struct promela_lower *l) {
   }
 }
 
-/* Automata come before variables: a loop over a channel needs a counter. */
+/* The automata are built before the variables, because a loop over a channel adds a counter. */
 static bool make_processes(struct promela_lower *l, const struct language_options *o) {
   uint32_t errors = diag_errors(l->diag);
   for (uint32_t i = 0; i < l->model->proctypes.n; i++)
@@ -96,7 +96,7 @@ static void check_templates(struct promela_lower *l) {
   }
 }
 
-/* The channels that are there from the beginning; their numbers have one byte. */
+/* Checks the number of channels in the initial state: a channel's number must fit in a byte. */
 static bool check_channels(struct promela_lower *l) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < l->channels.n; i++) {
@@ -111,12 +111,14 @@ static bool check_channels(struct promela_lower *l) {
   return n <= IR_MAX_CHANNELS;
 }
 
-/* ---- what is not verified yet ---- */
+/* ---- unchecked properties ---- */
 
 static void push_unchecked(struct promela_lower *l, const char *text) {
   l->ir.unchecked[l->ir.n_unchecked++] = text;
 }
 
+/* Allocates the list of unchecked properties, and enters each D_proctype whose determinism is
+ * not checked. */
 static void lower_unchecked(struct promela_lower *l) {
   const struct promela_model *model = l->model;
   l->ir.unchecked =
@@ -130,6 +132,7 @@ static void lower_unchecked(struct promela_lower *l) {
 
 /* ---- the model ---- */
 
+/* Whether some search with these options may run a formula, never claim or progress claim. */
 static bool has_claim(const struct promela_model *model, const struct language_options *o) {
   bool asked = o->n_formulas > 0 || o->progress, declared = model->formulas.n > 0;
   for (uint32_t i = 0; i < o->n_claims; i++)

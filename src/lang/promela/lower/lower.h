@@ -1,10 +1,10 @@
-/* lower.h - from the checked tree to the checked model: what the passes share.
+/* lower.h - internal interface of the passes that lower the syntax tree to the IR.
  *
- * In this order: what is assigned and asked about anywhere (scan.c), variables and
- * channels (variables.c), the automata (flow.h), and then what is written with
- * them: expressions (expr.c), who claims and uses channels (exclusive.c), channel
- * operations (message.c), steps (step.c), processes (process.c). The tree has been checked:
- * what is refused here is what no later pass can run.
+ * The passes run in this order: a scan for assignments and remote references (scan.c), the
+ * automata (flow.h), variables and channels (variables.c), xr and xs (exclusive.c), the
+ * processes (process.c, with step.c, expr.c and message.c), and the trace and claims (trace.c,
+ * claim.c). The tree has already been checked, so they reject only what no later stage can
+ * execute.
  */
 #ifndef CAIRN_LANG_PROMELA_LOWER_LOWER_H
 #define CAIRN_LANG_PROMELA_LOWER_LOWER_H
@@ -14,15 +14,16 @@
 #include "lang/promela/flow/flow.h"
 #include "lang/promela/parse/ast.h"
 
-/* Where a variable or a field lives: a scalar (or all its elements) in one variable of the
- * model; a struct in one per scalar field, all elements of all arrays on the way to the
- * field in a row. */
+/* The IR variables that store a Promela variable or field. A scalar, or an array of scalars,
+ * has one. A struct has one per scalar field, in which the elements of all enclosing arrays are
+ * flattened into one array. */
 struct lower_home {
   struct ir_variable *variable; /* NULL: a struct */
   struct lower_home *field;
   const struct promela_variable *declared;
 };
 
+/* The lowering state of one proctype, never claim or trace. */
 struct lower_frame {
   struct promela_proctype *proctype;
   struct ir_process *process; /* NULL: a claim or a trace */
@@ -36,34 +37,34 @@ struct lower_channels {
 };
 
 struct promela_lower {
-  struct ir_model ir; /* first, so that the model leads back to all of this */
+  struct ir_model ir; /* must be first: lower_of() casts the model back to this struct */
   struct promela_model *model;
   struct arena *arena;
   struct diag *diag;
-  struct lower_home *global;        /* by index */
-  struct lower_frame *frame;        /* by index of the proctype */
-  bool *assigned;                   /* by index: of globals, whether anything assigns to it, */
-  bool *claimed;                    /* whether a claim, trace or formula asks about it, */
-  bool *used;                       /* and whether a process looks at it or assigns to it */
-  bool in_claim;                    /* a claim or formula is being scanned or lowered */
-  const struct ir_process *process; /* whose steps are lowered now, or NULL */
+  struct lower_home *global; /* by index */
+  struct lower_frame *frame; /* by index of the proctype */
+  bool *assigned;            /* by index of a global: it is assigned somewhere */
+  bool *claimed;             /* by index of a global: a claim, trace or formula mentions it */
+  bool *used;                /* by index of a global: a process reads or writes it */
+  bool in_claim;             /* a claim or formula is being scanned or lowered */
+  const struct ir_process *process; /* the process being lowered, or NULL */
   const struct promela_call *call;  /* the inline that the current step is in, or NULL */
   struct lower_channels channels;
-  uint32_t *symbol_base; /* by index of the set of names: where its table begins */
-  struct ir_type *mtype; /* by index of the set of names: its type */
+  uint32_t *symbol_base; /* by mtype set: its offset in the symbol table */
+  struct ir_type *mtype; /* by mtype set: its type */
   bool has_rendezvous;
   struct {
     const struct promela_variable **at;
     uint32_t n, capacity;
-  } cut; /* declarations whose initial value was cut to the type: named once */
+  } cut; /* declarations already warned of for a truncated initial value */
   struct {
     const struct promela_expr **at;
     uint32_t n, capacity;
-  } never;             /* what asks about a process that can never be there: named once */
+  } never;             /* remote references already warned of for an impossible pid */
   bool allows_c;       /* embedded C may run */
-  bool has_c_macros;   /* it defines macros for the C compiler */
-  uint32_t n_resolved; /* its pieces that know their variables (embedded.h) */
-  bool initialising;   /* globals stand for their initial values */
+  bool has_c_macros;   /* embedded C defines macros */
+  uint32_t n_resolved; /* C fragments whose variables are resolved */
+  bool initialising;   /* globals evaluate to their initial values */
   bool has_failed;
   bool unrevised;                  /* see language_options */
   bool has_claim;                  /* some search may run a claim */
@@ -89,25 +90,26 @@ struct lower_effects {
 
 /* ---- scan.c ---- */
 
-/* Fills in `assigned` and `claimed`, and the labels that are asked about from outside in each
- * flow. */
+/* Fills in `assigned`, `used_by_claim`, `used`, and each flow's `remote` labels. */
 struct language_options;
 void lower_scan(struct promela_lower *, const struct language_options *);
 
 /* ---- variables.c ---- */
 
 void lower_globals(struct promela_lower *);
-/* Of one proctype: parameters first. The initial values that need the run are effects. */
+/* Creates the locals of a proctype, parameters first. Initial values that are known only at run
+ * time become start effects. */
 void lower_locals(struct promela_lower *, struct lower_frame *);
 
-/* Of a never claim: globals that only the claim knows. NULL, or why it cannot have them. */
+/* Creates the variables of a never claim, as globals that only the claim uses. Returns why that
+ * is impossible, or NULL. */
 const char *lower_claim_variables(struct promela_lower *, struct lower_frame *);
 
 /* ---- hidden.c ---- */
 
-/* Keeps those hidden variables in the state that must be, and says so. */
+/* Decides which hidden variables must stay in the state, and reports a remark for each. */
 void lower_hidden(struct promela_lower *);
-/* The expression is asked of every state: what it reads is kept in the state. */
+/* Keeps in the state all hidden variables that a state condition reads. */
 void lower_reveal(struct promela_lower *, const struct ir_expr *);
 
 /* ---- fold.c ---- */
@@ -118,22 +120,22 @@ struct ir_expr *lower_unary(struct promela_lower *, enum ir_expr_kind, struct ir
 struct ir_expr *lower_binary(struct promela_lower *, enum ir_expr_kind, struct ir_expr *a,
                              struct ir_expr *b);
 
-/* A channel is used, by its number, in the ways of enum ir_use. */
+/* Records a use of a channel (a set of enum ir_use), for checking xr and xs. */
 void lower_use(struct promela_lower *, struct ir_expr *channel, unsigned use);
 
 /* ---- expr.c ---- */
 
 struct ir_expr *lower_expr(struct promela_lower *, const struct promela_expr *);
-/* (a -> b : c), each part made by `part`. */
+/* Lowers (a -> b : c), using `part` for the operands. */
 struct ir_expr *lower_conditional(struct promela_lower *, const struct promela_expr *,
                                   struct ir_expr *(*part)(struct promela_lower *,
                                                           const struct promela_expr *));
-/* VARIABLE or ELEMENT. */
+/* Lowers a variable or field as an lvalue: an IR_VARIABLE or IR_ELEMENT. */
 struct ir_expr *lower_target(struct promela_lower *, const struct promela_expr *);
-/* The scalars that an argument stands for: itself, or the fields of a struct. */
+/* Appends the lowered arguments, with each struct flattened into its scalars. */
 void lower_arguments(struct promela_lower *, const struct promela_exprs *,
                      struct lower_exprs *);
-/* All elements of a home, one expression each. */
+/* Appends one expression for each scalar element of a variable. */
 void lower_elements(struct promela_lower *, const struct lower_home *, struct span,
                     struct lower_exprs *);
 struct lower_home *lower_find(struct promela_lower *, const struct promela_variable *);
@@ -146,8 +148,8 @@ struct ir_operation *lower_receive(struct promela_lower *, struct span,
 
 /* ---- remote.c ---- */
 
-/* Says, once, if a process with this number can never be one of the proctype that `e` names;
- * `number` may be NULL: there is none. */
+/* Warns, once, if `number` is a constant pid that can never belong to the proctype of the
+ * remote reference `e`. `number` may be NULL. */
 void lower_warn_of_never(struct promela_lower *, const struct promela_expr *e,
                          const struct ir_expr *number);
 
@@ -166,37 +168,40 @@ void lower_name_formulas(struct promela_lower *);
 
 /* ---- exclusive.c ---- */
 
-/* What a process claims of channels: xr, xs. */
+/* Records the xr and xs declarations of a proctype. */
 void lower_exclusive(struct promela_lower *, const struct lower_frame *);
 
 /* ---- message.c ---- */
 
 struct ir_operation *lower_send(struct promela_lower *, const struct promela_stmt *);
-/* Whether the step could be done now, as an expression: NULL if always. `own` is its
- * edge. */
+/* An expression for whether the edge is executable; NULL if it always is. */
 struct ir_expr *lower_possible(struct promela_lower *, const struct ir_edge *own);
-/* 1 if channel number `a` is a rendezvous channel. */
+/* An expression that is 1 if channel `a` is a rendezvous channel. */
 struct ir_expr *lower_is_rendezvous(struct promela_lower *, struct ir_expr *a);
 
 /* ---- step.c ---- */
 
-/* Of an inlined text where the process calls it. */
+/* The span of the outermost inline call around the statement; empty if there is none. */
 struct span lower_called(const struct promela_stmt *);
-/* What the node's step does: guard, operation, effects, place. */
+/* Fills in the guard, channel operation, effects and position of the node's edge. */
 void lower_step(struct promela_lower *, const struct flow_node *, struct ir_edge *);
 
 /* ---- embedded.c, members.c ---- */
 
-/* C text, in this order: it is noted what it may assign to, an error if it may not run (text
- * NULL: there is none); variables of globals and processes get their members in C, and C's own
- * become variables; steps make pieces of text; and these learn their members. */
-/* Hands --link and -I on to the compiler of the C text, if there is any. */
+/* Passes --link and -I on to the compiler of the embedded C, if the model has any. */
 void lower_note_links(struct promela_lower *, const struct language_options *);
+/* Calls lower_note_c() on all C text outside processes. */
 void lower_note_parts(struct promela_lower *);
+/* Records which globals the C text may assign and which features it uses. Reports an error if
+ * it may not run. `text` may be NULL. */
 void lower_note_c(struct promela_lower *, const char *text, struct span);
+/* Generates the C declarations of the globals and locals, and IR variables for c_state and
+ * c_track. Requires the model's variables. */
 void lower_embedded(struct promela_lower *);
+/* Creates the fragment of a c_code or c_expr in the current process. */
 const struct ir_piece *lower_piece(struct promela_lower *, const char *text,
                                    const char *precondition, struct span, bool is_expression);
+/* Determines which variables the new fragments access. */
 void lower_resolve(struct promela_lower *);
 
 /* ---- print.c ---- */
@@ -206,26 +211,27 @@ void lower_symbols(struct promela_lower *);
 
 /* ---- process.c ---- */
 
-/* Locations and edges. */
+/* Creates the locations and edges of a proctype. */
 void lower_process(struct promela_lower *, struct lower_frame *);
 
 /* ---- trace.c ---- */
 
-/* The trace of the model, unless no claims are wanted. */
+/* Lowers the trace or notrace, unless the claim "none" is selected. */
 void lower_trace(struct promela_lower *, const struct language_options *);
 
 /* ---- formula.c, claim.c ---- */
 
-/* The claims of the model that are wanted; those that cannot be run are named as unchecked. */
+/* Lowers the selected formulas and never claims. Those that cannot be run are listed as
+ * unchecked. */
 void lower_claims(struct promela_lower *, const struct language_options *);
-/* The claim that accepts what violates the formula. False: it would be too large, see *why.
- * `keeps_constants`: a constant condition is an atom like any other, as in Spin, and does not
- * simplify the automaton. */
+/* Builds the claim that accepts the violations of a formula. Returns false, with the reason in
+ * *why, if it would be too large. With `keeps_constants`, a constant condition is an ordinary
+ * atom, as in Spin, and does not simplify the automaton. */
 bool lower_formula(struct promela_lower *, const struct promela_formula *, bool keeps_constants,
                    struct claim *, const char **why);
-/* A condition as an atom of the claim that begins with atom number `first` of the model: what a
- * letter must have, or must not; both 0: always true. False: never true, or (*many) the claim
- * has as many atoms as there may be. */
+/* Turns a condition into a literal (*cube) of the claim whose atoms start at index `first`,
+ * adding an atom if needed. An empty cube means always true. Returns false if the condition is
+ * never true, or, setting *too_many, if the claim already has 64 atoms. */
 struct claim_cube;
 bool lower_atom(struct promela_lower *, const struct promela_expr *, uint32_t first,
                 struct claim_cube *, bool *many);
@@ -245,10 +251,10 @@ void lower_progress_claim(struct promela_lower *);
 
 /* ---- lower.c ---- */
 
-/* The model, or NULL after reports. */
+/* Lowers the tree to the IR. Returns NULL after reporting errors. */
 struct ir_model *lower_model(struct diag *, struct promela_model *,
                              const struct language_options *);
-/* The tree that a model made here came from. */
+/* The lowering state of a model made by lower_model(). */
 struct promela_lower *lower_of(struct ir_model *);
 
 #endif

@@ -1,9 +1,9 @@
-/* members.c - C text in a Promela model: the structures that it sees.
+/* members.c - generates the C declarations through which embedded C sees the state.
  *
- * `now` is a struct State, and *Pname one for the variables of a process type, with the types
- * that Spin gives to them: a bit is a bit field of one bit, but a byte in an array. What
- * c_state declares are more members; it and the copies of what c_track names are variables of
- * bytes in the model.
+ * `now` is a struct State, and *Pname is a struct of a proctype's locals. The members have
+ * Spin's types: a bit is a one-bit field, but a byte in an array. A view (ir/embedded.h) ties
+ * each member to its IR variable. c_state adds further members. These, and the copies of memory
+ * named by c_track, are byte arrays in the IR.
  */
 #include "lang/promela/lower/embedded.h"
 
@@ -22,7 +22,7 @@ static void put_own(struct promela_lower *l, const char *text) {
   put(l, text, (struct span){0});
 }
 
-/* The directives that are not for Promela's preprocessor. */
+/* Turns \# into #. The backslash hides a C directive from Promela's preprocessor. */
 static const char *without_backslashes(struct arena *arena, const char *text) {
   char *copy = ARENA_ARRAY(arena, strlen(text) + 1, char), *to = copy;
   for (const char *at = text; *at != '\0'; at++)
@@ -53,9 +53,10 @@ static void declare_member(struct promela_lower *l, const struct promela_variabl
 
 /* ---- views ---- */
 
+/* A member in C: its full access path, and the name of its top-level variable. */
 struct place {
   const char *path, *root;
-  uint32_t before; /* elements of the row in front of this one */
+  uint32_t before; /* its flattened index in the enclosing arrays of structs */
 };
 
 static void add_view(struct promela_lower *l, struct ir_variable *x, struct place at,
@@ -71,8 +72,8 @@ static void add_view(struct promela_lower *l, struct ir_variable *x, struct plac
   *ARENA_PUSH(l->arena, &l->ir.embedded->views) = view;
 }
 
-/* A channel that no text assigns to is in no state: its members have its number from the
- * beginning. */
+/* A channel variable that is never assigned is not in the state, so its members are set once,
+ * at startup. */
 static void add_constants(struct promela_lower *l, const struct ir_variable *x, struct place at,
                           uint32_t n, bool is_row) {
   for (uint32_t i = 0; i < n; i++) {
@@ -101,7 +102,7 @@ static void add_views(struct promela_lower *l, const struct lower_home *home, st
     }
 }
 
-/* ---- what C keeps in the state ---- */
+/* ---- c_state and c_track ---- */
 
 static struct ir_variable *new_bytes(struct promela_lower *l, const char *name,
                                      struct span span) {
@@ -116,8 +117,8 @@ static struct ir_variable *new_bytes(struct promela_lower *l, const char *name,
   return x;
 }
 
-/* The name that is declared: the last identifier in front of the first bracket, or, of pointers
- * to functions, the first one after (*. */
+/* The name in a C declaration: the last identifier before the first bracket or, for a function
+ * pointer, the first one after `(*`. */
 static const char *declared_name(struct arena *arena, const char *text) {
   const char *pointer = strstr(text, "(*");
   struct embedded_word w = {.at = pointer != NULL ? pointer + 2 : text}, last = {.at = ""};
@@ -130,7 +131,8 @@ static const char *declared_name(struct arena *arena, const char *text) {
   return arena_text(arena, last.at, last.length);
 }
 
-/* "Global", "Hidden" or "Local NAME". */
+/* Whether the text begins with `word`, such as "Global" or "Local". *rest is what follows
+ * it. */
 static bool is_scope(const char *text, const char *word, const char **rest) {
   text += strspn(text, " \t");
   const size_t n = strlen(word);
@@ -205,7 +207,7 @@ static void add_track(struct promela_lower *l, const struct promela_c_part *part
                                                                   .is_unmatched = unmatched};
 }
 
-/* ---- the whole ---- */
+/* ---- the declarations as a whole ---- */
 
 static void put_parts(struct promela_lower *l, enum promela_c_kind kind) {
   for (uint32_t i = 0; i < l->model->c_parts.n; i++) {
@@ -215,7 +217,7 @@ static void put_parts(struct promela_lower *l, enum promela_c_kind kind) {
   }
 }
 
-/* Of a c_state, where it is that of the scope. */
+/* Declares the c_state members of a process, or the global ones if it is NULL. */
 static void declare_state(struct promela_lower *l, const struct ir_process *process) {
   const struct ir_embedded *c = l->ir.embedded;
   for (uint32_t i = 0; i < c->kept.n; i++)
@@ -243,8 +245,8 @@ static void declare_global_state(struct promela_lower *l) {
   put_own(l, "} State;\nstatic State now;\n");
 }
 
-/* The first of several variables of one name is the one that C sees, as an inner block's has no
- * name of its own there. */
+/* Whether the variable is the first of its name. C sees only that one, since variables of inner
+ * blocks have no distinct names there. */
 static bool is_first(const struct promela_variables *list, uint32_t index) {
   for (uint32_t i = 0; i < index; i++)
     if (strcmp(list->at[i]->name, list->at[index]->name) == 0)

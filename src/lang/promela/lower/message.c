@@ -1,4 +1,4 @@
-/* message.c - sends, and what can be asked about an operation. */
+/* message.c - lowers sends, and builds executability tests for channel operations. */
 #include "lang/promela/lower/lower.h"
 
 struct ir_operation *lower_send(struct promela_lower *l, const struct promela_stmt *stmt) {
@@ -14,7 +14,8 @@ struct ir_operation *lower_send(struct promela_lower *l, const struct promela_st
 static struct ir_expr *ask(struct promela_lower *l, enum ir_expr_kind kind,
                            struct ir_expr *channel) {
   struct ir_expr *e = lower_new(l, kind, channel->span);
-  e->a = ARENA_NEW(l->arena, struct ir_expr); /* where it is used it is asked about as well */
+  /* copied: the operation still uses the original */
+  e->a = ARENA_NEW(l->arena, struct ir_expr);
   *e->a = *channel;
   return e;
 }

@@ -1,13 +1,13 @@
-/* print.c - what printf and printm print.
+/* print.c - lowers printf and printm, and builds the table of mtype names.
  *
- * There is one table of names for all sets of symbolic names, one set after the other; a
- * value that is printed by its name is moved to its set's part of the table.
+ * One table holds the names of all mtype sets, one set after the other. A value that is printed
+ * by name is offset into its set's part of the table.
  */
 #include "lang/promela/lower/lower.h"
 
 #include <string.h>
 
-/* The names of the values of one set, 0 being none. */
+/* Gives the type the names of a set's values. The value 0 has no name. */
 static void name_values(struct promela_lower *l, const struct promela_mtype *set,
                         struct ir_type *type) {
   const char **name = ARENA_ARRAY(l->arena, set->symbols.n + (size_t)1, const char *);
@@ -38,7 +38,7 @@ void lower_symbols(struct promela_lower *l) {
   l->ir.n_symbols = n;
 }
 
-/* A value as its place in the table of names. */
+/* Lowers a value to its index in the table of names. 0 stays 0. */
 static struct ir_expr *symbol(struct promela_lower *l, const struct promela_expr *e) {
   struct ir_expr *value = lower_expr(l, e);
   uint32_t base = 0;
@@ -65,7 +65,7 @@ static int32_t octal(const char **at) {
   return value;
 }
 
-/* The character after a backslash; moves after it. */
+/* Decodes the escape sequence after a backslash and advances *at past it. */
 static char escape(const char **at) {
   static const char names[] = "ntrabfv", meant[] = "\n\t\r\a\b\f\v";
   if (**at >= '0' && **at <= '7')
@@ -75,6 +75,7 @@ static char escape(const char **at) {
   return known == NULL ? c : meant[known - names];
 }
 
+/* A copy of the text with its escape sequences decoded. A NUL becomes a space. */
 static const char *resolve(struct promela_lower *l, const char *text) {
   char *out = ARENA_ARRAY(l->arena, strlen(text) + 1, char);
   size_t n = 0;

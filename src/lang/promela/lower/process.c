@@ -1,7 +1,8 @@
-/* process.c - locations and edges of a process.
+/* process.c - the locations and edges of a process.
  *
- * A d_step is one edge to inside of it, where locations are never stored; if it may begin
- * in several ways, the edge asks for one of them and a first location inside chooses.
+ * A d_step is entered by one edge, and states at its inner locations are never stored. If it
+ * can begin with several steps, the edge's guard is that one of them is executable, and the
+ * first inner location chooses.
  */
 #include "lang/promela/lower/lower.h"
 #include "lang/promela/parse/remark.h"
@@ -15,7 +16,7 @@ struct making {
   struct promela_lower *l;
   const struct lower_frame *frame;
   struct edges edges;
-  bool *used; /* by number of a node: an edge does its step */
+  bool *used; /* by node number: some edge executes its step */
 };
 
 /* ---- locations ---- */
@@ -42,7 +43,7 @@ static uint32_t *used_of_line(struct promela_lower *l, struct line_table *table,
   return &lines->used[line];
 }
 
-/* Its label, or its line, and which one of those of the line. */
+/* Names a location by its label, or by its line, with an ordinal if the line has several. */
 static const char *location_name(struct promela_lower *l, const struct flow_node *node,
                                  struct line_table *table) {
   const struct span span = node->stmt->span;
@@ -73,8 +74,8 @@ static void lower_locations(struct promela_lower *l, struct lower_frame *frame) 
 
 /* ---- edges ---- */
 
-/* Whether the process keeps control after the step: into and inside a d_step, and as the
- * atomic sequence around wants it. */
+/* Whether the process keeps control after the step: if its target is inside a d_step, or else
+ * if the enclosing atomic sequence continues. */
 static bool keeps(const struct flow_node *origin) {
   const struct flow_node *dstep = origin->dstep;
   if (origin->to != NULL && origin->to->dstep != NULL)
@@ -96,15 +97,15 @@ static struct ir_edge *push_step(struct making *m, uint32_t from,
   return pushed;
 }
 
-/* Inside a d_step options are tried in order: nothing is left for else to ask. */
+/* Inside a d_step, options are tried in order, so else needs no guard. */
 static void push_inside(struct making *m, uint32_t from, const struct flow_node *origin) {
   struct ir_edge *edge = push_step(m, from, origin);
   if (edge->guard != NULL && edge->guard->kind == IR_ELSE)
     edge->guard = NULL;
 }
 
-/* A handshake cannot be asked for without doing it: each receive that may be one is an
- * edge of its own. */
+/* A guard cannot test whether a rendezvous is possible. Each initial receive of a d_step that
+ * may be a rendezvous therefore gets its own edge. */
 static void push_handshakes(struct making *m, uint32_t from, const struct flow_edges *guards,
                             uint32_t escape) {
   for (uint32_t i = 0; i < guards->n; i++) {
@@ -121,7 +122,8 @@ static void push_handshakes(struct making *m, uint32_t from, const struct flow_e
   }
 }
 
-/* Where Spin lets the d_step run in the middle of a handshake of others. */
+/* Reports a remark if Spin may run the d_step in the middle of a rendezvous of other
+ * processes. */
 static void note_dstep(struct promela_lower *l, const struct promela_stmt *first) {
   if (l->has_rendezvous && (first->kind == PROMELA_ASSERT || first->kind == PROMELA_PRINTF ||
                             first->kind == PROMELA_PRINTM))
@@ -132,8 +134,9 @@ static void note_dstep(struct promela_lower *l, const struct promela_stmt *first
         NULL);
 }
 
-/* The d_step begins with one step. Where that is the else of a selection, the only option
- * that can ever be taken, what else could be done outside of the d_step does not matter. */
+/* Adds the edge of a d_step that has a single first step. If that is the else of an inner
+ * selection, it is the only option and always executable, whatever the options outside the
+ * d_step. */
 static struct ir_edge *push_only_guard(struct making *m, uint32_t from,
                                        const struct flow_node *dstep,
                                        const struct flow_node *step) {
@@ -207,8 +210,9 @@ static void push_edges(struct making *m, uint32_t from, const struct flow_node *
   }
 }
 
-/* ---- what no way leads to ---- */
+/* ---- unreachable statements ---- */
 
+/* Whether the node is worth reporting if it is unreachable. */
 static bool is_telling(const struct flow_node *node) {
   if (node->kind == FLOW_END)
     return true;

@@ -1,13 +1,12 @@
 /* remote.c - expressions that depend on which processes are alive: P[1]@label, P[1]:x, _nr_pr.
  *
- * What is asked of a process that does not exist is false, or 0. A formula that counts from
- * the wrong number is then true of every run; so it is said where the number can never be one
- * of that proctype.
+ * A remote reference to a process that does not exist is false, or 0. A formula with a wrong
+ * pid may then hold vacuously, so a pid that can never belong to the proctype causes a warning.
  */
 #include "lang/promela/lower/lower.h"
 #include "lang/promela/parse/remark.h"
 
-/* The proctype whose process has this number at the start; NULL: none has. */
+/* The proctype of the process with this pid in the initial state, or NULL. */
 static const struct promela_proctype *first_with(const struct promela_lower *l,
                                                  int32_t number) {
   for (uint32_t i = 0; i < l->model->proctypes.n; i++) {
@@ -28,8 +27,8 @@ static bool is_noted(const struct promela_lower *l, const struct promela_expr *e
   return false;
 }
 
-/* Numbers are given again when processes have ended, but 0 never is: whoever runs another one
- * is there itself. */
+/* Pids are reused after processes end, so a proctype that is run may get any pid except 0: the
+ * process that runs it already exists. */
 void lower_warn_of_never(struct promela_lower *l, const struct promela_expr *e,
                          const struct ir_expr *number) {
   if (number == NULL || number->kind != IR_CONST || is_noted(l, e))

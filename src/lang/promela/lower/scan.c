@@ -1,8 +1,8 @@
-/* scan.c - what is assigned, and which labels are asked about, anywhere.
+/* scan.c - finds the globals that are assigned or used, and the labels of remote references.
  *
- * A channel variable that nothing assigns to is a constant: the operations on it then name
- * their channel. A label that other processes ask about must be a place where a process
- * can be, even in front of a goto.
+ * A channel variable that is never assigned is a constant, so operations on it name their
+ * channel directly. A label that a remote reference names must be a control location, even if
+ * it is on a goto.
  */
 #include "lang/lang.h"
 #include "lang/promela/lower/lower.h"
@@ -11,7 +11,7 @@
 
 static void scan_expr(struct promela_lower *l, const struct promela_expr *e);
 
-/* All labels of the name are asked about. */
+/* Records all labels of that name in the proctype as remotely referenced. */
 static void ask_label(struct promela_lower *l, const struct promela_proctype *p,
                       const char *name, uint32_t length) {
   struct flow *f = &l->frame[p->index].flow;
@@ -21,8 +21,8 @@ static void ask_label(struct promela_lower *l, const struct promela_proctype *p,
       *ARENA_PUSH(l->arena, &f->remote) = p->labels.at[i];
 }
 
-/* What the command line asks is read when the automata are there: each name after an @ may
- * be a label of any process. */
+/* Command-line conditions are parsed only after the automata are built. Every name after an @
+ * is therefore treated as a possible label of any process. */
 static void scan_asked(struct promela_lower *l, const char *text) {
   for (const char *at = strchr(text, '@'); at != NULL; at = strchr(at, '@')) {
     at += 1 + strspn(at + 1, " \t");

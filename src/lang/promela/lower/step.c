@@ -1,4 +1,4 @@
-/* step.c - what a single step does. */
+/* step.c - lowers a simple statement to the guard, channel operation and effects of an edge. */
 #include "lang/promela/lower/lower.h"
 #include "lang/promela/parse/remark.h"
 
@@ -37,7 +37,7 @@ static void run(struct promela_lower *l, struct lower_effects *list,
 
 /* ---- assignments ---- */
 
-/* Spin takes the priority for padding where nothing follows it in the process. */
+/* In a process without variables, Spin treats the priority as padding and does not store it. */
 static void note_priority(struct promela_lower *l, const struct promela_stmt *stmt) {
   for (uint32_t i = 0; i < l->model->proctypes.n; i++)
     if (l->frame[i].process != NULL && l->model->proctypes.at[i]->variables.n == 0) {
@@ -61,7 +61,7 @@ static void set_priority(struct promela_lower *l, struct lower_effects *list,
   note_priority(l, stmt);
 }
 
-/* Field by field. */
+/* Assigns a struct field by field. */
 static void assign_struct(struct promela_lower *l, struct lower_effects *list,
                           const struct promela_stmt *stmt) {
   struct lower_exprs to = {NULL, 0, 0}, from = {NULL, 0, 0};
@@ -72,7 +72,7 @@ static void assign_struct(struct promela_lower *l, struct lower_effects *list,
     assign(l, list, stmt->span, to.at[i], from.at[i]);
 }
 
-/* `_ = value` does nothing unless the value is a model error. */
+/* `_ = value` has no effect, unless evaluating the value is a model error. */
 static void discard(struct promela_lower *l, struct lower_effects *list,
                     const struct promela_stmt *stmt) {
   struct lower_exprs value = {NULL, 0, 0};
@@ -107,9 +107,9 @@ static void step_by_one(struct promela_lower *l, struct lower_effects *list,
          lower_binary(l, kind, lower_expr(l, stmt->target), one));
 }
 
-/* ---- declarations on the way ---- */
+/* ---- declarations as steps ---- */
 
-/* A channel that was made with the process stays. */
+/* Whether the variable holds a channel created with the process. It must not be reset. */
 static bool is_handle(const struct promela_lower *l, const struct ir_variable *v) {
   for (uint32_t i = 0; i < l->channels.n; i++)
     if (l->channels.at[i]->handle == v)
@@ -127,7 +127,7 @@ static void declare_struct(struct promela_lower *l, struct lower_effects *list,
   }
 }
 
-/* Every element starts anew. */
+/* Reinitialises every element of the declared variable. */
 static void declaration(struct promela_lower *l, struct lower_effects *list,
                         const struct promela_stmt *stmt) {
   const struct promela_variable *v = stmt->variables.at[0];
@@ -163,7 +163,7 @@ static void condition(struct promela_lower *l, struct lower_effects *list,
     edge->guard = NULL;
 }
 
-/* Looking into a rendezvous channel is a model error, as a poll of it is. */
+/* `c?<…>` on a rendezvous channel is a model error. A poll as the guard raises it. */
 static void refuse_peek(struct promela_lower *l, struct ir_edge *edge) {
   const struct ir_operation *o = edge->operation;
   const struct ir_expr *is = o->keep ? lower_is_rendezvous(l, o->channel) : NULL;
@@ -240,7 +240,7 @@ struct span lower_called(const struct promela_stmt *stmt) {
 void lower_step(struct promela_lower *l, const struct flow_node *node, struct ir_edge *edge) {
   struct lower_effects list = {NULL, 0, 0};
   edge->span = node->stmt->span;
-  if (node->stmt->shown != NULL) /* of the tree, which is gone before the model is */
+  if (node->stmt->shown != NULL) /* copied: the tree is freed before the model */
     edge->shown = arena_text(l->arena, node->stmt->shown, strlen(node->stmt->shown));
   edge->has_arguments = node->stmt->has_arguments;
   edge->call = node->stmt->call;

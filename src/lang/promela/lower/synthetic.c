@@ -1,7 +1,7 @@
-/* synthetic.c - statements that stand for what a for, a select or a declaration does. */
+/* synthetic.c - the simple statements that for, select and declarations expand to. */
 #include "lang/promela/lower/synthetic.h"
 
-/* Of an expression that is shown. */
+/* The maximum width of an expression in a display text. */
 #define SYNTHETIC_WIDTH 60u
 
 static struct promela_stmt *new_stmt(struct arena *arena, enum promela_stmt_kind kind,
@@ -49,7 +49,7 @@ struct promela_stmt *synthetic_skip(struct arena *arena, const struct promela_st
 
 struct promela_stmt *synthetic_break(struct arena *arena, const struct promela_stmt *loop) {
   struct promela_stmt *s = new_stmt(arena, PROMELA_BREAK, loop);
-  /* Only compared, never changed. */
+  /* Casts away const: the pointer is only compared. */
   union {
     const struct promela_stmt *given;
     struct promela_stmt *kept;
@@ -90,6 +90,7 @@ struct promela_stmt *synthetic_declaration(struct arena *arena, const struct pro
 
 /* ---- loops ---- */
 
+/* Adds the hidden local that counts the messages in a loop over a channel. */
 static struct promela_expr *counter(struct arena *arena, struct promela_proctype *p,
                                     const struct promela_stmt *stmt) {
   const struct promela_variable *q = stmt->a->variable;
@@ -119,7 +120,8 @@ static struct promela_stmt *message(struct arena *arena, enum promela_stmt_kind 
   return s;
 }
 
-/* A loop over messages counts them, which nobody who reads the model knows of. */
+/* Display texts for a loop over a channel. They avoid the counter, which is not in the
+ * source. */
 static void show_messages(struct arena *arena, const struct promela_stmt *stmt,
                           struct synthetic_for *parts) {
   const char *target = text_of(arena, stmt->head->target, stmt->target->span);
@@ -133,7 +135,7 @@ static void show_messages(struct arena *arena, const struct promela_stmt *stmt,
   parts->otherwise->shown = arena_printf(arena, "%s: no other message", head);
 }
 
-/* The parts as the model would have them, had it been written without the loop. */
+/* Display texts for the other loops: the statements of the equivalent do loop. */
 static void show_parts(struct arena *arena, const struct promela_stmt *stmt,
                        struct synthetic_for *parts) {
   const bool is_select = stmt->kind == PROMELA_SELECT, is_in = stmt->kind == PROMELA_FOR_IN;

@@ -1,24 +1,25 @@
-/* synthetic.h - statements that stand for what a for, a select or a declaration does. */
+/* synthetic.h - the simple statements that for, select and declarations expand to. */
 #ifndef CAIRN_LANG_PROMELA_LOWER_SYNTHETIC_H
 #define CAIRN_LANG_PROMELA_LOWER_SYNTHETIC_H
 
 #include "base/arena.h"
 #include "lang/promela/parse/ast.h"
 
-/* `like` gives the place; NULL: none. */
+/* A skip at the position of `like`, which may be NULL. */
 struct promela_stmt *synthetic_skip(struct arena *, const struct promela_stmt *like);
-/* Leaves `loop`. */
+/* A break out of `loop`. */
 struct promela_stmt *synthetic_break(struct arena *, const struct promela_stmt *loop);
-/* The target of a select gets one of its values. */
+/* The assignment of one value to the target of a select. */
 struct promela_stmt *synthetic_choice(struct arena *, const struct promela_stmt *select,
                                       int32_t value);
 /* A DECLARE of one variable of `like`. */
 struct promela_stmt *synthetic_declaration(struct arena *, const struct promela_stmt *like,
                                            struct promela_variable *);
 
-/* What FOR, FOR_IN and SELECT are made of. Over a channel each message is taken out and
- * given back; a counter for that is added to the proctype's variables. Each part has a text of
- * its own for those who read a run. `otherwise`, which leaves the loop, is NULL of a SELECT. */
+/* The statements that a FOR, FOR_IN or SELECT loop expands to, each with its own display text.
+ * A loop over a channel receives each message and sends it back, and adds a counter to the
+ * proctype's variables; `receive` and `resend` are NULL otherwise. `otherwise`, the else that
+ * leaves the loop, is NULL for a SELECT. */
 struct synthetic_for {
   struct promela_stmt *start, *condition, *take, *give_back, *increment, *otherwise;
 };

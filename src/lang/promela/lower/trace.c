@@ -1,10 +1,10 @@
-/* trace.c - trace and notrace.
+/* trace.c - lowers trace and notrace.
  *
- * A trace is an automaton over the messages of the channels that it names: its places are kept
- * in a global of its own, and sends and receives move it (native/emit/common/trace.c). As in
- * Spin, a receive in it compares constants and eval(…) only, a send constants, and a goto that
- * is an option by itself, or a label at the end, takes any message. A trace whose channels are
- * not known beforehand is named as unchecked.
+ * A trace is an automaton over the messages of the channels that it names. Its location is kept
+ * in a global, and sends and receives advance it (native/emit/common/trace.c). As in Spin, a
+ * receive in it compares only constants and eval(…), and a send only constants. A goto that
+ * forms an option by itself, or a label at the end, accepts any message. A trace whose channels
+ * are not known statically is listed as unchecked.
  */
 #include "lang/lang.h"
 #include "lang/promela/lower/lower.h"
@@ -18,7 +18,7 @@ struct tracing {
     uint32_t n, capacity;
   } edges;
   uint8_t *watched;
-  uint32_t n_channels; /* that there are, and one */
+  uint32_t n_channels; /* global channels, plus one since numbers start at 1 */
   const char *why;
 };
 
@@ -26,7 +26,7 @@ static bool is_compared(const struct ir_expr *e) {
   return e->kind == IR_CONST || e->kind == IR_MATCH;
 }
 
-/* Of a receive: what is compared, and nothing else. */
+/* Appends the values that a receive compares, and NULL for each other field. */
 static void add_received(struct tracing *t, const struct promela_stmt *stmt,
                          struct lower_exprs *values) {
   const struct ir_operation *o =
@@ -37,7 +37,7 @@ static void add_received(struct tracing *t, const struct promela_stmt *stmt,
   }
 }
 
-/* Of a send only constants are compared. */
+/* Appends the constants of a send, and NULL for each other field. */
 static void add_sent(struct tracing *t, const struct promela_stmt *stmt,
                      struct lower_exprs *values) {
   for (uint32_t i = 0; i < stmt->arguments.n; i++) {
@@ -66,7 +66,7 @@ static uint32_t channel_of(struct tracing *t, const struct promela_stmt *stmt) {
   return known ? (uint32_t)channel->value : 0;
 }
 
-/* What is named anywhere in it, though the trace may never get there. */
+/* Watches every channel operation in the trace, even an unreachable one. */
 static void watch(struct tracing *t, const struct flow *f) {
   for (uint32_t i = 0; i < f->nodes.n; i++)
     if (is_message(f->nodes.at[i]))
@@ -100,7 +100,7 @@ static void add_edge(struct tracing *t, uint32_t from, const struct flow_node *o
   *ARENA_PUSH(t->l->arena, &t->edges) = edge;
 }
 
-/* Where the trace is, as a global; `over` is the last value. */
+/* Adds the global that holds the trace's location. Its type also fits `end`. */
 static struct ir_variable *place_of(struct promela_lower *l, const struct flow *f,
                                     const char *name, uint32_t over) {
   const uint32_t n = (over < f->n_locations ? f->n_locations : over + 1);
@@ -120,6 +120,7 @@ static struct ir_variable *place_of(struct promela_lower *l, const struct flow *
   return v;
 }
 
+/* Builds the trace automaton. Returns why it cannot be run, or NULL. */
 static const char *make(struct promela_lower *l, struct lower_frame *frame) {
   const bool negated = frame->proctype->kind == PROMELA_NOTRACE;
   const struct flow *f = &frame->flow;

@@ -1,8 +1,8 @@
-/* variables.c - variables and channels.
+/* variables.c - creates the IR's variables and channels.
  *
- * A struct becomes one variable per scalar field. A channel is made for each channel
- * variable with an initialiser, for each of its elements; its number goes into the
- * variable, unless nothing else is ever assigned to it: then it is a constant.
+ * A struct becomes one variable per scalar field. A channel is created for each element of a
+ * channel variable with an initialiser, and the element holds its number. A global channel
+ * variable that is never assigned is a constant.
  */
 #include "lang/promela/lower/lower.h"
 
@@ -21,7 +21,7 @@ static const struct ir_type bit_type = {.name = "bit", .bits = 1, .is_signed = f
                                          .is_signed = false,
                                          .is_channel = true};
 
-/* A set of names has a type of its own; mtype without any is a number. */
+/* Each mtype set has its own type. Without a set, an mtype is a plain number. */
 static const struct ir_type *lower_mtype(const struct promela_lower *l,
                                          const struct promela_mtype *set) {
   for (uint32_t i = 0; i < l->model->mtypes.n; i++)
@@ -57,7 +57,7 @@ static const struct ir_type *type_of(struct promela_lower *l, const struct prome
   return &int_type;
 }
 
-/* The scalar fields of a type, in order. */
+/* Appends the types of a type's scalars, in order. */
 static void add_scalars(struct promela_lower *l, const struct promela_type *type,
                         const struct ir_type **list, uint32_t *n) {
   if (type->base != PROMELA_STRUCT) {
@@ -93,7 +93,7 @@ static struct ir_channel *new_channel(struct promela_lower *l, const struct prom
   return c;
 }
 
-/* One channel per element; true if their numbers are constants. */
+/* Creates one channel per element. For a constant variable, their numbers go into `initial`. */
 static void make_channels(struct promela_lower *l, const struct promela_variable *v,
                           struct ir_variable *home, int32_t *initial) {
   for (uint32_t i = 0; i < home->length; i++) {
@@ -110,7 +110,8 @@ static bool is_known(const struct ir_expr *e) {
   return e->kind == IR_CONST;
 }
 
-/* A struct's field has its initial value in every variable of that struct. */
+/* Warns of a truncated initial value once per declaration: a field's is applied in every
+ * variable of its struct. */
 static void warn_of_cut(struct promela_lower *l, const struct promela_variable *v,
                         struct span span, const struct ir_type *type, int32_t value) {
   if (ir_cut(value, type->bits, type->is_signed) == value)
@@ -123,14 +124,16 @@ static void warn_of_cut(struct promela_lower *l, const struct promela_variable *
                ir_cut(value, type->bits, type->is_signed));
 }
 
-/* Sets the elements of the variable that belong to one struct element's field. */
+/* Fills `length` elements with the given values, truncated to the type. The last one
+ * repeats. */
 static void set_known(const struct ir_type *type, int32_t *at, uint32_t length,
                       const int32_t *given, uint32_t n_given) {
   for (uint32_t i = 0; i < length; i++)
     at[i] = ir_cut(given[i < n_given ? i : n_given - 1], type->bits, type->is_signed);
 }
 
-/* What v's declaration says for `length` elements, if it is known now. */
+/* Writes the initial values of v's elements to `at`. Returns false if they are known only at
+ * run time. */
 static bool known_values(struct promela_lower *l, const struct promela_variable *v,
                          const struct ir_type *type, int32_t *at) {
   if (v->initial != NULL) {
@@ -150,8 +153,9 @@ static bool known_values(struct promela_lower *l, const struct promela_variable 
   return true;
 }
 
-/* ---- homes ---- */
+/* ---- storage ---- */
 
+/* The variables created so far for a process or the globals, and the attributes of the next. */
 struct owner {
   struct ir_process *process;
   bool is_hidden, is_const;
@@ -174,14 +178,14 @@ static struct ir_variable *new_variable(struct promela_lower *l, struct owner *o
   return x;
 }
 
-/* A variable among the structs that it is in. */
+/* The context of a variable or field within its enclosing structs and arrays. */
 struct nest {
-  const char *name, *element; /* r.in.a, r[].in.a[]: "[]" where an index belongs */
-  const uint32_t *extent;     /* of each "[]" */
+  const char *name, *element; /* r.in.a and r[].in.a[], with "[]" for each index */
+  const uint32_t *extent;     /* the length of each "[]" */
   uint32_t n_extents;
-  uint32_t times; /* the number of elements around */
-  bool starts;    /* its declaration is in force from the beginning */
-  bool is_given;  /* a parameter: values and channels are those of the argument */
+  uint32_t times; /* the product of the enclosing arrays' lengths */
+  bool starts;    /* initialised at the start, not by a step */
+  bool is_given;  /* values and channels come from the argument of `run` */
 };
 
 static struct nest nest_outside(const char *name, bool starts, bool is_given) {
@@ -208,6 +212,7 @@ static struct nest nest_field(struct promela_lower *l, const struct promela_vari
   return nest;
 }
 
+/* Creates the IR variables of v, with their channels and constant initial values. */
 static void make_home(struct promela_lower *l, struct owner *o, struct lower_home *home,
                       const struct promela_variable *v, struct nest nest) {
   home->declared = v;
@@ -267,7 +272,7 @@ void lower_globals(struct promela_lower *l) {
 
 /* ---- locals ---- */
 
-/* Which variables have their initial values from the beginning: those declared before the
+/* Marks the locals that are initialised when the process starts: those declared before the
  * first statement, arrays with one value for all elements, and structs. */
 static void mark_starting(const struct promela_proctype *p, bool *starts) {
   for (uint32_t i = 0; i < p->variables.n; i++) {
@@ -288,7 +293,8 @@ static int compare_names(const void *a, const void *b) {
   return order != 0 ? order : (x->index > y->index) - (x->index < y->index);
 }
 
-/* By index. Names of inner blocks may repeat: then the line makes the difference. */
+/* The names of the locals, by index. A name that an inner block repeats gets its line
+ * appended. */
 static const char **local_names(struct promela_lower *l, const struct promela_variables *list) {
   const char **name = ARENA_ARRAY(l->arena, list->n, const char *);
   struct promela_variable **sorted = ARENA_ARRAY(l->arena, list->n, struct promela_variable *);
@@ -305,7 +311,7 @@ static const char **local_names(struct promela_lower *l, const struct promela_va
   return name;
 }
 
-/* The initial values of v that only the run knows. */
+/* Adds start effects for an initial value that is known only at run time. */
 static void start_effects(struct promela_lower *l, const struct promela_variable *v,
                           const struct lower_home *home, struct lower_effects *effects) {
   if (v->initial == NULL || home->variable == NULL || v->channel != NULL)

@@ -1,18 +1,16 @@
-/* ast.h - a Promela model as it was read: the checked tree.
+/* ast.h - the checked syntax tree of a Promela model, made by promela_read().
  *
- * Made by promela_read() (promela.h). Dumb data in the model's arena: names are
- * resolved to what they name, types are attached, gotos know their labels, breaks
- * their loops, inlines and macros are expanded. Control is kept as it was written:
- * sequences, selections, loops, atomic, d_step, unless, blocks. One node type with
- * unused fields per family, on purpose.
+ * The tree is plain data in the model's arena. Macros and inlines are expanded, names are
+ * resolved, types are attached, and gotos and breaks point to their labels and loops. Control
+ * structure stays as written. For simplicity, all expressions share one node type, and so do
+ * all statements; each kind uses only some of the fields.
  *
- * Places. `span` is text of the user: for what came out of a macro, the use of the
- * (outermost) macro; for what came out of an inline, the line inside the inline's
- * definition, and `call` shows from where it was called. An argument of an inline
- * has the place where the argument was written.
+ * Positions. `span` is always text that the user wrote. For code from a macro it is the
+ * outermost macro call. For code from an inline it lies in the inline's definition, and `call`
+ * identifies the call. An inline's argument keeps the span where it was written.
  *
- * Limits: sequences and parentheses nest at most PROMELA_MAX_DEPTH deep, expressions
- * are at most 4 * PROMELA_MAX_DEPTH high (`height`), so that passes may recurse.
+ * Limits. Sequences and parentheses nest at most PROMELA_MAX_DEPTH deep, and the `height` of an
+ * expression is at most 4 * PROMELA_MAX_DEPTH, so passes may recurse.
  */
 #ifndef CAIRN_LANG_PROMELA_PARSE_AST_H
 #define CAIRN_LANG_PROMELA_PARSE_AST_H
@@ -46,13 +44,13 @@ struct promela_argument {
   const char *parameter, *text;
 };
 
-/* One use of an inline. */
+/* One call of an inline. */
 struct promela_call {
   const char *name; /* of the inline */
-  struct span span; /* name and arguments, where it is called */
+  struct span span; /* the name and arguments at the call site */
   struct span definition;
-  const struct promela_call *outer;        /* the call that this one is inside of, or NULL */
-  const struct promela_argument *argument; /* only as long as the tree */
+  const struct promela_call *outer;        /* the enclosing call, or NULL */
+  const struct promela_argument *argument; /* freed with the model's `tree` arena */
   uint32_t n_arguments;
 };
 
@@ -65,23 +63,23 @@ enum promela_base {
   PROMELA_SHORT,    /* 16 bits, signed */
   PROMELA_INT,      /* 32 bits, signed */
   PROMELA_UNSIGNED, /* `bits` bits */
-  PROMELA_MTYPE,    /* a symbolic name by its number; a byte; 0: none */
-  PROMELA_CHAN,     /* a channel, as a number; a byte; 0: none */
+  PROMELA_MTYPE,    /* an mtype constant's number, in a byte; 0: none */
+  PROMELA_CHAN,     /* a channel's number, in a byte; 0: none */
   PROMELA_STRUCT
 };
 
 struct promela_type {
   enum promela_base base;
   bool is_bool;                           /* written `bool` */
-  uint8_t bits;                           /* 1, 8, 16, 32; of unsigned 1 to 32; of a struct 0 */
+  uint8_t bits;                           /* 1, 8, 16 or 32; unsigned: 1 to 32; struct: 0 */
   bool is_signed;                         /* short and int */
   const struct promela_struct *structure; /* of a STRUCT */
   const struct promela_mtype *mtype;      /* of an MTYPE: which set */
 };
 
-/* A set of symbolic names: that of `mtype`, or of `mtype:name`. The numbers are
- * Spin's: within one declaration the last name has the smallest, from 1; further
- * declarations of the same set go on above. At most 255. */
+/* A constant of the set `mtype` or `mtype:name`, which has at most 255. They are numbered from
+ * 1 as in Spin: within a declaration the last name has the smallest value, and later
+ * declarations of the same set continue upwards. */
 struct promela_symbol {
   const char *name;
   struct span span;
@@ -107,10 +105,9 @@ struct promela_struct {
 
 /* ---- variables and channels ---- */
 
-/* `[capacity] of { types }`. Each channel variable (each element of an array, each
- * struct that holds one, each instance of a proctype) makes a channel of its own.
- * A STRUCT among the fields stands for its scalar fields, flattened in order, arrays
- * element by element. `n_scalars` counts the fields after that. */
+/* A channel initialiser, `[capacity] of { types }`. It creates one channel for each array
+ * element, enclosing struct and process instance. A STRUCT field is flattened into its scalars,
+ * in order and element by element; `n_scalars` counts the flattened fields. */
 struct promela_channel {
   struct span span;
   uint32_t capacity; /* 0: rendezvous */
@@ -123,9 +120,9 @@ struct promela_channel {
 
 enum promela_visibility {
   PROMELA_PLAIN,
-  PROMELA_HIDDEN, /* no part of the state (its value is not kept between states) */
-  PROMELA_SHOW,   /* a wish about output only */
-  PROMELA_LOCAL   /* a promise about use; nothing follows from it */
+  PROMELA_HIDDEN, /* not part of the state */
+  PROMELA_SHOW,   /* concerns output only */
+  PROMELA_LOCAL   /* a promise about its use, which is ignored */
 };
 
 struct promela_variable {
@@ -134,21 +131,21 @@ struct promela_variable {
   const struct promela_call *call;
   struct promela_type type;
   bool is_array;
-  uint32_t length; /* elements; 1 for what is no array */
+  uint32_t length; /* elements; 1 if not an array */
   enum promela_visibility visibility;
-  const struct promela_struct *structure; /* it is a field of this typedef */
+  const struct promela_struct *structure; /* for a field: its typedef */
   struct promela_proctype *owner;         /* NULL: global or a field */
   bool is_parameter;
   uint32_t index; /* in owner->variables (parameters first), model->globals or
                      structure->fields */
-  uint32_t depth; /* of the block that declares it: 0 parameters and globals, 1 the body */
-  uint32_t block; /* numbers the blocks of its proctype, for reports; body: 1 */
+  uint32_t depth; /* of the declaring block: 0 for parameters and globals, 1 for the body */
+  uint32_t block; /* number of that block in its proctype; the body is 1 */
 
-  /* How it starts: at most one of the three. `initial` of an array sets every element. It
-   * is a constant where the language asks for one (fields); of a global it may name
-   * globals declared before, of a local whatever is visible. */
+  /* At most one of these three initialisers is set. `initial` applies to every element of an
+   * array. It is constant for a field; for a global it may use earlier globals, and for a local
+   * any visible variable. */
   struct promela_expr *initial;
-  struct promela_exprs list; /* = { 1, 2, 3 }: constants; further elements as the last one */
+  struct promela_exprs list; /* = { 1, 2, 3 }: constants; the last one fills the rest */
   struct promela_channel *channel;
 };
 
@@ -175,7 +172,7 @@ struct promela_variable {
  *  POLL          a, arguments,        a?[args] a??[args]: could be received now; arguments as
  *                random               of RECEIVE
  *  RUN           proctype, arguments, number of the new process; 0, and not executable, if
- *                priority             there is no room. priority NULL: none is given
+ *                priority             there are too many. priority is NULL if omitted
  *  ENABLED       a                    the process a can move
  *  PC_VALUE      a                    control location of the process a, as a number
  *  GET_PRIORITY  a                    of the process a
@@ -186,7 +183,7 @@ struct promela_variable {
  *  REMOTE_VAR    proctype, a, b       P[a]:x: b is a VARIABLE of P, or PID_VALUE (P[a]:_p is a
  *                                     PC_VALUE)
  *  C_EXPR        text, precondition   c_expr [precondition] { text }; precondition or NULL
- *  EVAL          a                    only among what is received: matches this value
+ *  EVAL          a                    only in a receive or poll: matches this value
  *  ALWAYS EVENTUALLY NEXT
  *                a                    [] <> X, only in formulas, like those below
  *  UNTIL WEAK_UNTIL RELEASE
@@ -194,8 +191,8 @@ struct promela_variable {
  *  IMPLIES EQUIVALENT
  *                a, b                 -> <->
  *
- * `type` is what the value comes from: of VARIABLE and FIELD the declared type, of
- * CONST with a symbol an MTYPE, else INT (BIT for what is 0 or 1).
+ * `type` is the declared type for VARIABLE and FIELD, an MTYPE for a
+ * CONST with a symbol, and otherwise INT (BIT for truth values).
  * Executability: the statement EXPR is enabled if its value is not 0. */
 enum promela_expr_kind {
   PROMELA_CONST,
@@ -260,7 +257,7 @@ struct promela_expr {
   const struct promela_call *call;
   struct promela_type type;
   uint32_t height; /* of the tree; 1 for a leaf */
-  bool random;     /* POLL: ??. (AND and OR: the parser's own mark) */
+  bool random;     /* POLL: ??. AND, OR: contains empty, nempty, full or nfull */
   bool grouped;    /* written in parentheses */
   int32_t value;
   const struct promela_symbol *symbol;
@@ -275,7 +272,7 @@ struct promela_expr {
 
 /* ---- statements ---- */
 
-/*  kind          parts                 meaning
+/*  kind          fields                meaning
  *  EXPR          a                     waits until a is not 0 (skip is `1`; run is here)
  *  ASSIGN        target, a             target = a
  *  INCREMENT     target                target++
@@ -288,7 +285,7 @@ struct promela_expr {
  *                random, peek          An argument is a target (VARIABLE, FIELD, SCRATCH) or
  *                                      must match (CONST, EVAL)
  *  IF            options               one whose first statement is executable
- *  DO            options               the same, again and again; left by BREAK
+ *  DO            options               the same, repeated until a BREAK
  *  ATOMIC        body
  *  D_STEP        body
  *  BLOCK         body                  braces, or the body of an inline (then `inlined`)
@@ -312,7 +309,7 @@ struct promela_expr {
  *
  * Arguments of SEND and RECEIVE are those written, in order; `q!a(b,c)` has three.
  * A struct among them stands for its scalar fields. Their number may differ from
- * the channel's where Spin takes it (a channel known only at run time). */
+ * the channel's where Spin accepts that (a channel known only at run time). */
 enum promela_stmt_kind {
   PROMELA_EXPR,
   PROMELA_ASSIGN,
@@ -341,7 +338,7 @@ enum promela_stmt_kind {
   PROMELA_C_CODE
 };
 
-/* A list of statements, never empty in what was accepted. */
+/* A list of statements; never empty in an accepted model. */
 struct promela_sequence {
   struct span span;
   struct promela_stmt **at;
@@ -353,7 +350,7 @@ struct promela_label_list {
   uint32_t n, capacity;
 };
 
-/* The parts of a loop's head, each like promela_stmt.shown. */
+/* The display texts of the parts of a for or select head; see promela_stmt.display. */
 struct promela_head {
   const char *target, *a, *b;
 };
@@ -361,18 +358,19 @@ struct promela_head {
 struct promela_stmt {
   enum promela_stmt_kind kind;
   struct span
-      span; /* of IF, DO and FOR only the head; of ATOMIC, D_STEP, BLOCK the word or brace */
+      span; /* IF, DO, FOR: only the head; ATOMIC, D_STEP, BLOCK: the keyword or brace */
   const struct promela_call *call;
-  const char *code;  /* the statement on one line, macros and inline arguments in place; of
-                        those with parts only the head ("if", "for (i : 1 .. N)") */
-  const char *shown; /* to readers of a run, where the span has other text; or NULL */
+  /* one line, with macros and inline arguments expanded; only the head of a compound statement
+   * ("if", "for (i : 1 .. N)") */
+  const char *code;
+  const char *shown;                /* text for trails if it differs from the span's, or NULL */
   const struct promela_head *head;  /* FOR, FOR_IN, SELECT */
-  struct promela_label_list labels; /* in front of it, in order */
+  struct promela_label_list labels; /* its labels, in order */
 
   bool sorted, random, peek; /* SEND, RECEIVE */
-  bool is_plain;             /* SELECT: both ends are written as numbers, outside of inlines */
-  bool has_arguments;        /* `shown` is the span's text with an inline's arguments */
-  bool at_start;             /* DECLARE: no statement is before it in the proctype */
+  bool is_plain;             /* SELECT: both bounds are literals, outside inlines */
+  bool has_arguments; /* `display` is the span's text with inline arguments substituted */
+  bool at_start;      /* DECLARE: precedes all statements of the proctype */
   const struct promela_call *inlined; /* BLOCK: the body of this call */
   struct promela_expr *target, *a, *b;
   struct promela_exprs arguments;
@@ -387,22 +385,21 @@ struct promela_stmt {
   const char *text, *precondition;
 };
 
-/* Names with these beginnings mean something (flags): "end" where a process may stay,
- * "accept", "progress". */
+/* A label. The prefixes "end", "accept" and "progress" set the corresponding flags. */
 struct promela_label {
   const char *name;
   struct span span;
   const struct promela_call *call; /* the call of an inline whose body declares it */
   struct promela_proctype *owner;
-  struct promela_stmt *stmt;   /* that it is before */
-  struct promela_stmt *d_step; /* the outermost one that it is inside of, or NULL */
-  uint32_t block;              /* that it belongs to, as of variables */
+  struct promela_stmt *stmt;   /* the labelled statement */
+  struct promela_stmt *d_step; /* the outermost enclosing d_step, or NULL */
+  uint32_t block;              /* numbered like promela_variable.block */
   bool is_end, is_accept, is_progress;
   bool is_used;  /* by a goto or a remote reference */
-  uint32_t flow; /* its place in the list of the automaton's labels, plus one */
+  uint32_t flow; /* 1 + its index in flow.labels; 0: not entered */
 };
 
-/* ---- proctypes and what else a model has ---- */
+/* ---- proctypes and the model ---- */
 
 enum promela_process_kind {
   PROMELA_PROCTYPE,
@@ -415,20 +412,19 @@ enum promela_process_kind {
 struct promela_proctype {
   enum promela_process_kind kind;
   const char *name;   /* ":init:" for init; "never_0" and so on for an unnamed claim */
-  struct span span;   /* the name, or the word init, never … */
+  struct span span;   /* the name, or the keyword init, never … */
   struct span end;    /* the brace that closes it */
   uint32_t index;     /* in model->proctypes */
   bool deterministic; /* D_proctype */
-  bool is_run;        /* some run names it */
+  bool is_run;        /* instantiated by some `run` */
   uint32_t n_active;  /* instances at the start, in the order of the text; init: 1 */
-  struct promela_expr *priority; /* CONST or NULL */
-  struct promela_expr *provided; /* NULL: always */
-  uint32_t n_parameters;         /* the first ones of */
-  struct promela_variables
-      variables; /* all of the frame, of all blocks, in the order of the text */
+  struct promela_expr *priority;      /* CONST or NULL */
+  struct promela_expr *provided;      /* NULL: always */
+  uint32_t n_parameters;              /* they come first in `variables` */
+  struct promela_variables variables; /* the locals of all blocks, in source order */
   struct promela_sequence body;
   struct promela_label_list labels;
-  struct promela_sequence exclusive; /* its statements xr and xs */
+  struct promela_sequence exclusive; /* its xr and xs statements */
   uint32_t n_blocks;
 };
 
@@ -447,10 +443,10 @@ enum promela_c_kind { PROMELA_C_DECL, PROMELA_C_GLOBAL_CODE, PROMELA_C_STATE, PR
 struct promela_c_part {
   enum promela_c_kind kind;
   struct span span;
-  const char *text[3]; /* what is in braces; of STATE and TRACK two or three strings */
+  const char *text[3]; /* the text in braces; STATE, TRACK: two or three strings */
 };
 
-/* A place where a note says that Spin differs (remark.h). */
+/* A reported difference from Spin (remark.h). */
 struct promela_remark {
   struct span span;
   const char *text;
@@ -458,11 +454,10 @@ struct promela_remark {
 
 struct promela_model {
   struct arena *arena;
-  struct arena *tree; /* inside of it: expressions and statements, which may go once the checked
-                       * model is made */
+  struct arena *tree; /* child arena for expressions and statements; freed after lowering */
   const struct source *source;
   bool as_spin;    /* follow Spin where it departs from its language reference */
-  bool no_remarks; /* say nothing of such places */
+  bool no_remarks; /* do not report these differences */
   struct {
     struct promela_remark *at;
     uint32_t n, capacity;
@@ -479,7 +474,7 @@ struct promela_model {
   struct {
     struct promela_proctype **at;
     uint32_t n, capacity;
-  } proctypes; /* in the order of the text: claims and traces are among them */
+  } proctypes; /* in source order, including never claims and traces */
   struct {
     struct promela_formula **at;
     uint32_t n, capacity;
@@ -488,7 +483,7 @@ struct promela_model {
     struct promela_c_part *at;
     uint32_t n, capacity;
   } c_parts;
-  /* What the model uses that needs more than the plain search. */
+  /* Features that need special support in the search. */
   bool uses_enabled, uses_pc_value, uses_last, uses_np, uses_priority, uses_c_code,
       uses_provided, uses_unless;
   struct span priority_use, last_use, status_use; /* as in struct ir_model */

@@ -1,7 +1,7 @@
-/* check.c - what the language asks of a statement or a model beyond its grammar.
+/* check.c - semantic checks of statements and of the whole model.
  *
- * Promela has few rules on types: numbers of all kinds mix. What is wrong in every
- * run is an error here; what depends on the run is left to the run.
+ * Promela has few type rules, and all numeric types mix. What is wrong in every execution is
+ * reported here; what depends on the execution is left to the search.
  */
 #include "lang/promela/parse/parser.h"
 
@@ -37,7 +37,7 @@ bool promela_check_value(struct promela_parser *p, const struct promela_expr *e,
 
 /* ---- statements ---- */
 
-/* A number, or one with a sign. */
+/* Whether `e` is a literal or a negated literal. */
 static bool is_number(const struct promela_expr *e, int64_t *value) {
   const bool is_negative = e->kind == PROMELA_NEG;
   const struct promela_expr *number = is_negative ? e->a : e;
@@ -45,7 +45,8 @@ static bool is_number(const struct promela_expr *e, int64_t *value) {
   return number->kind == PROMELA_CONST && number->symbol == NULL;
 }
 
-/* A number that does not fit is wrong in every run, but Promela lets it be cut. */
+/* Warns if an assigned literal does not fit its target. Promela truncates it, so it is no
+ * error. */
 static void warn_of_cut(struct promela_parser *p, const struct promela_stmt *stmt) {
   static const char *const names[] = {[PROMELA_BIT] = "bit",
                                       [PROMELA_BYTE] = "byte",
@@ -92,7 +93,8 @@ static bool check_assigned(struct promela_parser *p, const struct promela_stmt *
   return true;
 }
 
-/* In a trace values may be left out: the others are compared. */
+/* Checks the channel and the number of fields of a send or receive. A trace may omit fields;
+ * only those given are compared. */
 static bool check_message(struct promela_parser *p, const struct promela_stmt *stmt,
                           bool in_trace) {
   if (stmt->a == NULL)

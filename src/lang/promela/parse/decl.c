@@ -6,7 +6,7 @@
 /* What the declarators of one declaration share. */
 struct declaration {
   enum promela_decl_where where;
-  struct promela_struct *structure; /* FIELD: whose */
+  struct promela_struct *structure; /* FIELD: the enclosing typedef */
   struct promela_type type;
   enum promela_visibility visibility;
   struct promela_variables *into;
@@ -49,7 +49,7 @@ static bool check_mtype(struct promela_parser *p, const struct promela_variable 
          false;
 }
 
-/* = value: of a channel, of an array, of a scalar */
+/* = (channel | { list } | expr) */
 static bool parse_initial(struct promela_parser *p, const struct declaration *d,
                           struct promela_variable *variable) {
   const struct promela_place begin = p->token.place;
@@ -155,6 +155,7 @@ static void keep_variable(struct promela_parser *p, const struct declaration *d,
     *ARENA_PUSH(p->arena, d->into) = variable;
 }
 
+/* Binds the variable's name, or for a field checks that it is unique. */
 static bool name_variable(struct promela_parser *p, const struct declaration *d,
                           struct promela_name *name, struct promela_variable *variable) {
   const struct promela_place place = {.span = variable->span, .call = variable->call};
@@ -249,7 +250,7 @@ static enum promela_visibility parse_visibility(struct promela_parser *p) {
   return promela_take(p, PROMELA_T_LOCAL) ? PROMELA_LOCAL : PROMELA_PLAIN;
 }
 
-/* mtype [: NAME] [=] { names }: the brace is next */
+/* mtype [: NAME] [=] { names }, starting at the brace */
 static bool parse_symbol_set(struct promela_parser *p, const struct declaration *d,
                              struct promela_place begin) {
   if (d->type.base != PROMELA_MTYPE) {

@@ -1,7 +1,7 @@
-/* differs.c - statements of which Spin makes something else than its language reference says.
+/* differs.c - finds statements that Spin executes contrary to its language reference.
  *
- * Only where the difference can be seen in the text. What depends on the run is a model
- * error here, which says it itself; docs/reference/promela.md lists all.
+ * Only differences visible in the text are reported here. Those that depend on the execution
+ * become model errors with their own messages. docs/reference/promela.md lists them all.
  */
 #include "lang/promela/parse/parser.h"
 #include "lang/promela/parse/remark.h"
@@ -24,7 +24,7 @@ static void note_bit_array(struct promela_parser *p, const struct promela_stmt *
                  NULL);
 }
 
-/* ---- receives into what the channel, an eval or an index depends on ---- */
+/* ---- receives that change their own operands ---- */
 
 static bool mentions(const struct promela_expr *e, const struct promela_variable *v) {
   if (e == NULL)
@@ -33,6 +33,7 @@ static bool mentions(const struct promela_expr *e, const struct promela_variable
          mentions(e->b, v) || mentions(e->c, v);
 }
 
+/* Whether the variable occurs in the receive's channel expression or in an eval(). */
 static bool depends_on(const struct promela_stmt *stmt, const struct promela_variable *v) {
   if (mentions(stmt->a, v))
     return true;
@@ -42,7 +43,7 @@ static bool depends_on(const struct promela_stmt *stmt, const struct promela_var
   return false;
 }
 
-/* Whether the variable is in the index of what the receive assigns. */
+/* Whether the variable occurs in the index of one of the receive's targets. */
 static bool is_in_target(const struct promela_stmt *stmt, const struct promela_variable *v) {
   for (uint32_t i = 0; i < stmt->arguments.n; i++)
     if (stmt->arguments.at[i]->kind == PROMELA_VARIABLE &&
@@ -69,7 +70,7 @@ static void note_receive(struct promela_parser *p, const struct promela_stmt *st
 
 /* ---- labels first in an option ---- */
 
-/* Also of a block that the option begins with. */
+/* Also descends into blocks that begin the option. */
 void promela_note_option(struct promela_parser *p, const struct promela_sequence *option) {
   while (option != NULL && option->n > 0) {
     const struct promela_stmt *first = option->at[0];
@@ -84,7 +85,7 @@ void promela_note_option(struct promela_parser *p, const struct promela_sequence
   }
 }
 
-/* ---- all ---- */
+/* ---- statements and declarations ---- */
 
 void promela_note_stmt(struct promela_parser *p, const struct promela_stmt *stmt) {
   switch (stmt->kind) {
@@ -101,7 +102,7 @@ void promela_note_stmt(struct promela_parser *p, const struct promela_stmt *stmt
   }
 }
 
-/* A declaration that can be passed again. */
+/* Only a declaration that may execute again matters: one in a loop or after a label. */
 void promela_note_declaration(struct promela_parser *p, const struct promela_stmt *stmt) {
   if (stmt->at_start || (p->loop == NULL && p->proctype->labels.n == 0))
     return;

@@ -1,11 +1,11 @@
-/* expr.c - operators.
+/* expr.c - parses operators by precedence climbing, and folds constants.
  *
  *   condition  expr, but empty full nempty nfull are allowed under && and ||
- *   expr       unary {operator expr}, by strength; all associate to the left
+ *   expr       unary {operator expr}; all operators associate to the left
  *
- * From weak to strong: <-> and -> (formulas), ||, &&, U W V (formulas), |, ^, &, == !=,
- * comparisons, shifts, + -, * / %, then the unary - ~ !. The unary [] <> X are weaker than
- * all of an expression: [] x == 1 speaks of x == 1.
+ * From lowest to highest precedence: <-> and -> (formulas), ||, &&, U W V (formulas), |, ^, &,
+ * == !=, comparisons, shifts, + -, * / %, then the unary - ~ !. The unary [] <> X bind less
+ * tightly than | and all above it: [] x == 1 means [] (x == 1).
  */
 #include "lang/promela/parse/parser.h"
 
@@ -29,7 +29,7 @@ static const struct sign operators[] = {
     {PROMELA_T_SLASH, PROMELA_DIV, 12}, {PROMELA_T_PERCENT, PROMELA_MOD, 12},
 };
 
-/* Of the weakest sign whose value is that of a state, not of a run. */
+/* The lowest precedence in the operand of [], <> or X: that of `|`, just above U, W and V. */
 #define STATE_STRENGTH 5
 
 struct word_sign {
@@ -63,7 +63,7 @@ struct promela_expr *promela_new_expr(struct promela_parser *p, enum promela_exp
   return e;
 }
 
-/* Whether the next tokens are this sign of formulas, written without blanks. */
+/* Whether the next two tokens are these, with no space between, as in `[]` and `<>`. */
 static bool at_pair(struct promela_parser *p, enum promela_token_kind first,
                     enum promela_token_kind second) {
   if (!promela_at(p, first))
@@ -72,7 +72,7 @@ static bool at_pair(struct promela_parser *p, enum promela_token_kind first,
   return next->kind == second && !next->space && !next->newline;
 }
 
-/* A binary operator that is next, without its tokens taken: how many it has, or 0. */
+/* Recognises a binary operator without consuming it. Returns its length in tokens, or 0. */
 static uint32_t binary_operator(struct promela_parser *p, struct sign *op) {
   *op = (struct sign){0};
   if (p->in_formula) {
@@ -116,7 +116,7 @@ static bool has_probe(const struct promela_expr *e) {
   return is_probe(e) || ((e->kind == PROMELA_AND || e->kind == PROMELA_OR) && e->random);
 }
 
-/* An operand under which no full() may be. */
+/* Rejects an operand that contains empty, nempty, full or nfull. */
 static bool check_operand(struct promela_parser *p, const struct promela_expr *e) {
   if (!has_probe(e))
     return true;
@@ -145,7 +145,7 @@ static struct promela_expr *join(struct promela_parser *p, const struct sign *op
   struct promela_expr *e = promela_new_expr(p, op->kind, promela_place_of(a));
   e->a = a;
   e->b = b;
-  /* Remembered in a field that is free for these kinds. */
+  /* `random` is unused for AND and OR, so it records whether they contain a channel test. */
   e->random = may_probe && (has_probe(a) || has_probe(b));
   if (op->kind == PROMELA_AND || op->kind == PROMELA_OR ||
       (op->kind >= PROMELA_LT && op->kind <= PROMELA_NE) || op->kind >= PROMELA_ALWAYS)
@@ -193,7 +193,7 @@ bool promela_parse_exprs(struct promela_parser *p, struct promela_exprs *list) {
   return true;
 }
 
-/* The unary operator that is next, how many tokens it has, and its sign. */
+/* Recognises a unary operator without consuming it. Returns its length in tokens, or 0. */
 static uint32_t unary_operator(struct promela_parser *p, enum promela_expr_kind *kind) {
   *kind = PROMELA_NOT;
   if (promela_at(p, PROMELA_T_SEND) || (p->in_formula && promela_at(p, PROMELA_T_SORTED_SEND)))
@@ -220,7 +220,7 @@ static uint32_t unary_operator(struct promela_parser *p, enum promela_expr_kind 
   return promela_spells(&p->token, "X") || promela_spells(&p->token, "next");
 }
 
-/* unary: (- | ~ | !) unary | ([] | <> | X) expr, but of signs stronger than U | primary */
+/* unary: (- | ~ | !) unary | ([] | <> | X) expr, with operators above U | primary */
 static struct promela_expr *parse_unary(struct promela_parser *p) {
   enum promela_expr_kind kind;
   const struct promela_place begin = p->token.place;

@@ -1,10 +1,10 @@
-/* file.c - the units of a model.
+/* file.c - the top-level units of a model.
  *
  *   model  {unit}
  *   unit   proctype | init | never | trace | ltl | inline | typedef | declaration
  *        | embedded C | ;
  *
- * Formulas are read when all else is known, wherever they are.
+ * Formulas are parsed after all other units, so they may use names declared later.
  */
 #include "lang/promela/parse/parser.h"
 
@@ -37,7 +37,7 @@ static void leave_proctype(struct promela_parser *p) {
   p->in_sequence = false;
 }
 
-/* { sequence } : the end of the last line needs no separator */
+/* body: { sequence } */
 static void parse_body(struct promela_parser *p) {
   struct promela_proctype *proctype = p->proctype;
   p->in_sequence = true;
@@ -97,7 +97,7 @@ static bool parse_provided(struct promela_parser *p) {
          promela_expect(p, PROMELA_T_CLOSE, "after the condition of 'provided'");
 }
 
-/* active [ [ constant ] ] : how many */
+/* active [ [ constant ] ]; sets *n to the number of instances */
 static bool parse_active(struct promela_parser *p, uint32_t *n) {
   int32_t value = 1;
   bool is_name;
@@ -144,7 +144,7 @@ static void parse_proctype(struct promela_parser *p) {
   leave_proctype(p);
 }
 
-/* The unit of that kind that is there already, or NULL. */
+/* The first unit of that kind so far, or NULL. */
 static const struct promela_proctype *other_of(const struct promela_parser *p,
                                                enum promela_process_kind kind) {
   for (uint32_t i = 0; i < p->model->proctypes.n; i++)
@@ -254,7 +254,7 @@ static void parse_inline(struct promela_parser *p) {
 
 /* ---- formulas ---- */
 
-/* ltl: ltl [NAME] { condition } : kept for later */
+/* ltl: ltl [NAME] { condition }. Only saves the tokens, for promela_parse_formulas(). */
 static void keep_formula(struct promela_parser *p) {
   const struct promela_token *begin = p->frames.at[0].at;
   const struct promela_token *from;
@@ -266,7 +266,7 @@ static void keep_formula(struct promela_parser *p) {
         .at = (struct promela_token *)begin, .n = (uint32_t)(end - begin)};
 }
 
-/* An implication whose left side is only a part of what was meant. */
+/* Warns of `[] p -> q`, which is parsed as `([] p) -> q` but usually means `[] (p -> q)`. */
 static void check_implication(struct promela_parser *p, const struct promela_expr *e) {
   if (e->kind != PROMELA_IMPLIES || e->a->kind != PROMELA_ALWAYS || e->a->grouped)
     return;

@@ -1,7 +1,7 @@
-/* habits.c - hints for those who write as they would in C or Python.
+/* habits.c - hints for users who write Promela as if it were C or Python.
  *
- * A message says what was expected; the hint after it says how the same is written in Promela,
- * where what was found shows what was meant.
+ * An error says what was expected. If the offending token reveals what was meant, a hint shows
+ * how to write that in Promela.
  */
 #include "lang/promela/parse/parser.h"
 
@@ -65,7 +65,7 @@ const char *promela_habit(const char *word) {
   return NULL;
 }
 
-/* The names that operators of formulas have elsewhere. */
+/* Recognises the names of temporal operators in other notations. */
 void promela_hint_of_formula(struct promela_parser *p, const char *word) {
   static const char *const words[] = {"G",      "F",          "AG",       "AF",
                                       "always", "eventually", "globally", "finally"};
@@ -74,7 +74,7 @@ void promela_hint_of_formula(struct promela_parser *p, const char *word) {
       promela_hint(p, "always is written [], and eventually <>");
 }
 
-/* Hints for a '=' that should not be there. */
+/* Hints for an unexpected '='. */
 static void hint_for_assign(struct promela_parser *p, const char *wanted) {
   const enum promela_token_kind before = p->taken;
   if (before == PROMELA_T_PLUS || before == PROMELA_T_MINUS || before == PROMELA_T_STAR)
@@ -88,7 +88,7 @@ static void hint_for_assign(struct promela_parser *p, const char *wanted) {
     promela_hint(p, "'=' assigns; to compare, write '=='");
 }
 
-/* Declarations, operators and calls as C has them. Whether there was one. */
+/* Hints for C-style declarations, operators and calls. Returns whether one was given. */
 static bool hint_for_c(struct promela_parser *p, const char *wanted) {
   const bool at_top = strstr(wanted, "another part of a model") != NULL;
   const bool after = strstr(wanted, "after this statement") != NULL;
@@ -122,7 +122,7 @@ static bool hint_for_c(struct promela_parser *p, const char *wanted) {
   return hint != NULL;
 }
 
-/* Hints for classic mistakes that show at the next token. */
+/* The context is recognised by phrases in `wanted`, so these must match the callers' texts. */
 void promela_hint_for(struct promela_parser *p, const char *wanted) {
   const char *spelled = arena_text(p->arena, p->token.text, p->token.length);
   if (promela_at(p, PROMELA_T_ASSIGN))

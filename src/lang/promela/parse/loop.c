@@ -1,18 +1,18 @@
-/* loop.c - for and select.
+/* loop.c - the statements for and select.
  *
- *   for     for ( place : expr .. expr ) [;] { sequence } | for ( place in place ) …
- *   select  select ( place : expr .. expr )
+ *   for     for ( lvalue : expr .. expr ) [;] { sequence } | for ( lvalue in lvalue ) …
+ *   select  select ( lvalue : expr .. expr )
  */
 #include "lang/promela/parse/parser.h"
 
 #include <stdlib.h>
 
-/* A number, and nothing else before what ends it. */
+/* Whether the current token is a number that is directly followed by `end`. */
 static bool at_plain_number(struct promela_parser *p, enum promela_token_kind end) {
   return promela_at(p, PROMELA_T_NUMBER) && promela_peek(p)->kind == end;
 }
 
-/* place : expr .. expr */
+/* : expr .. expr */
 static bool parse_range(struct promela_parser *p, struct promela_stmt *stmt,
                         struct promela_head *head) {
   promela_advance(p);
@@ -30,7 +30,8 @@ static bool parse_range(struct promela_parser *p, struct promela_stmt *stmt,
          promela_check_value(p, stmt->b, false);
 }
 
-/* What a `for` may run over with this target. */
+/* Checks that `for (target in …)` runs over an array, or over a channel whose messages have the
+ * target's type. */
 static bool check_collection(struct promela_parser *p, const struct promela_stmt *stmt) {
   const struct promela_expr *of = stmt->a;
   const struct promela_type *type = &stmt->target->type;
@@ -73,7 +74,7 @@ static bool check_index(struct promela_parser *p, const struct promela_stmt *stm
   return false;
 }
 
-/* Of a head with a mistake in it: what is left of it, so that it has one message. */
+/* Skips the rest of a faulty head, so that it causes only one message. */
 static void skip_head(struct promela_parser *p) {
   while (p->parentheses > 0 && !promela_at(p, PROMELA_T_END) &&
          !promela_at(p, PROMELA_T_OPEN_BLOCK) && !promela_at(p, PROMELA_T_CLOSE_BLOCK) &&
@@ -81,7 +82,7 @@ static void skip_head(struct promela_parser *p) {
     promela_advance(p);
 }
 
-/* The place of the first token of that kind from `from` on, or the end. */
+/* The index of the first logged token of that kind from `from` on, or the end of the log. */
 static uint32_t find_logged(const struct promela_parser *p, uint32_t from,
                             enum promela_token_kind kind) {
   while (from < p->log.n && p->log.at[from].kind != kind)
@@ -89,7 +90,7 @@ static uint32_t find_logged(const struct promela_parser *p, uint32_t from,
   return from;
 }
 
-/* ( place = first ; place < last ; … ), as C writes it: says what that is here. */
+/* Rejects a C-style head, `(i = first; i < last; …)`, with a hint that shows it in Promela. */
 static void refuse_loop_of_c(struct promela_parser *p, const struct promela_stmt *stmt) {
   const uint32_t begin = p->log.n + 1;
   if (!promela_error(p, p->token.place,
@@ -116,7 +117,7 @@ static void refuse_loop_of_c(struct promela_parser *p, const struct promela_stmt
                promela_join(p->arena, log + begin, first - begin, false), last);
 }
 
-/* ( place : expr .. expr ) | ( place in place ) */
+/* ( lvalue : expr .. expr ) | ( lvalue in lvalue ) */
 static bool parse_head(struct promela_parser *p, struct promela_stmt *stmt) {
   promela_advance(p);
   if (!promela_expect(p, PROMELA_T_OPEN, "after this word"))

@@ -1,13 +1,14 @@
-/* message.c - send and receive.
+/* message.c - the statements send and receive.
  *
- *   send     place (! | !!) arguments;      arguments  expr {, expr} | expr ( expr {, expr} )
- *   receive  place (? | ??) targets | place (? | ??) < targets >
- *   targets  target {, target} | target ( targets ) | ( targets )
- *   target   place | constant | - constant | eval ( expr )
+ *   send       lvalue (! | !!) arguments
+ *   arguments  expr {, expr} | expr ( expr {, expr} )
+ *   receive    lvalue (? | ??) targets | lvalue (? | ??) < targets >
+ *   targets    target {, target} | target ( targets ) | ( targets )
+ *   target     lvalue | constant | - constant | eval ( expr )
  */
 #include "lang/promela/parse/parser.h"
 
-/* One of what a receive takes or matches. */
+/* target: a variable to assign, or a value to match */
 static struct promela_expr *parse_target(struct promela_parser *p) {
   const struct promela_place begin = p->token.place;
   if (promela_take(p, PROMELA_T_EVAL)) {
@@ -43,7 +44,7 @@ static struct promela_expr *parse_target(struct promela_parser *p) {
   return e;
 }
 
-/* targets; the parentheses add nothing but looks */
+/* targets; the parentheses have no meaning */
 static bool parse_targets(struct promela_parser *p, struct promela_exprs *list) {
   if (!promela_deeper(p))
     return false;

@@ -1,10 +1,10 @@
-/* names.c - names, and what they mean where.
+/* names.c - the symbol table and scopes.
  *
- * A name is looked up once; it carries what it means as a constant, a typedef, a
- * proctype, an inline, and the innermost variable. Scopes are the braces of a
- * proctype (parameters outside of its body); a declaration hides what is outside
- * from there on. A name that is a constant, a type, a proctype or an inline cannot
- * be declared as anything else later: the text is read by these meanings.
+ * Names are interned. An entry holds the name's meanings as an mtype constant, typedef,
+ * proctype and inline, and its innermost variable. Each pair of braces in a proctype is a
+ * scope, and the parameters have one around the body. A declaration shadows outer ones from
+ * there on. The name of a constant, type, proctype or inline cannot be redeclared, because
+ * parsing depends on these meanings.
  */
 #include "lang/promela/parse/parser.h"
 
@@ -84,7 +84,7 @@ bool promela_bind(struct promela_parser *p, struct promela_name *name,
                   struct promela_variable *variable, struct promela_place place) {
   const uint32_t depth = p->scopes.n - 1;
   const struct promela_binding *old = name->binding;
-  /* Parameters and the variables of the body are one scope, as in C. */
+  /* As in C, the body may not redeclare a parameter. */
   const bool is_same = old != NULL && (old->depth == depth || (depth == 2 && old->depth == 1));
   if (is_same && !old->is_bad) {
     if (promela_complain(p, place, "'%s' is declared twice", name->text))
@@ -97,7 +97,7 @@ bool promela_bind(struct promela_parser *p, struct promela_name *name,
   return true;
 }
 
-/* What a name is that is no variable, or NULL. */
+/* Describes the name's meaning if it is something other than a variable; else NULL. */
 static const char *other_meaning(const struct promela_name *name) {
   return name->symbol != NULL      ? "a constant of an mtype"
          : name->structure != NULL ? "a typedef"
@@ -111,7 +111,7 @@ struct promela_name *promela_new_name(struct promela_parser *p, const char *what
   *place = p->token.place;
   if (!promela_at(p, PROMELA_T_NAME)) {
     promela_unexpected(p, what);
-    /* Taken for a name, it opens nothing that would have to be closed. */
+    /* Skip an `if` or `do` that was used as a name, or recovery would look for its end. */
     if (promela_at(p, PROMELA_T_IF) || promela_at(p, PROMELA_T_DO))
       promela_advance(p);
     return NULL;
@@ -126,7 +126,7 @@ struct promela_name *promela_new_name(struct promela_parser *p, const char *what
   return name;
 }
 
-/* The known name that looks most like it. */
+/* The most similar known name, or NULL. */
 static const char *closest(struct promela_parser *p, const struct promela_name *wrong) {
   struct {
     const char **at;
@@ -148,7 +148,7 @@ void promela_forgive(struct promela_parser *p, struct promela_name *name) {
   add_binding(p, name, variable, p->scopes.n - 1)->is_bad = true;
 }
 
-/* A process that has a variable of the name to itself, or NULL. */
+/* Another proctype, already parsed, that has a local of this name; or NULL. */
 static const struct promela_proctype *owner_of(const struct promela_parser *p,
                                                const char *name) {
   for (uint32_t i = 0; i < p->model->proctypes.n; i++) {
@@ -164,14 +164,15 @@ static bool spells(const struct promela_token *token, const char *name) {
   return token->length == strlen(name) && memcmp(token->text, name, token->length) == 0;
 }
 
-/* What is between a type and further names of its declaration, where values are simple. */
+/* Tokens that may occur between a type and a later name of a simple declaration. */
 static bool is_in_declaration(enum promela_token_kind kind) {
   return kind == PROMELA_T_NAME || kind == PROMELA_T_NUMBER || kind == PROMELA_T_COMMA ||
          kind == PROMELA_T_ASSIGN || kind == PROMELA_T_OPEN_INDEX ||
          kind == PROMELA_T_CLOSE_INDEX;
 }
 
-/* The same of the processes below, which were not read yet: its name. */
+/* The name of a proctype later in the text that seems to declare a local of this name, or NULL.
+ * This is a heuristic scan of the unparsed tokens, used only for a hint. */
 static const char *owner_below(const struct promela_parser *p, const char *name) {
   const struct promela_token *at = p->frames.at[0].at, *end = p->frames.at[0].end;
   const struct promela_token *owner = NULL;
@@ -179,7 +180,7 @@ static const char *owner_below(const struct promela_parser *p, const char *name)
   bool declares = false;
   uint32_t depth = 0;
   if (diag_errors(p->diag) > DIAG_MAX)
-    return NULL; /* it would not be printed */
+    return NULL; /* the hint would not be printed */
   for (; at < end; at++) {
     const enum promela_token_kind kind =
         at->kind == PROMELA_T_NAME ? promela_word(at->text, at->length) : at->kind;

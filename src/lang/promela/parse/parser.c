@@ -1,4 +1,4 @@
-/* parser.c - tokens taken and missed: the ground under the parser's parts. */
+/* parser.c - the parser's helpers: token matching, error recovery and statement nodes. */
 #include "lang/promela/parse/parser.h"
 
 #include <string.h>
@@ -12,7 +12,7 @@ bool promela_take(struct promela_parser *p, enum promela_token_kind kind) {
   return true;
 }
 
-/* The place after the last token taken, on its line. */
+/* The position just after the last consumed token. */
 static struct promela_place behind_last(const struct promela_parser *p) {
   struct promela_place place = {
       .span = {p->last_span.source, p->last_span.end, p->last_span.end}};
@@ -73,7 +73,7 @@ const char *promela_logged(const struct promela_parser *p, uint32_t begin) {
   return promela_join(p->arena, p->log.at + begin, p->log.n - begin, false);
 }
 
-/* ---- going on ---- */
+/* ---- error recovery ---- */
 
 static bool ends_sequence(enum promela_token_kind kind) {
   return kind == PROMELA_T_OPTION || kind == PROMELA_T_FI || kind == PROMELA_T_OD;
@@ -97,9 +97,9 @@ bool promela_starts_unit(enum promela_token_kind kind) {
   }
 }
 
-/* Brackets opened meanwhile are skipped with what they enclose. An arrow inside of
- * parentheses is a choice between two values, and parts no statements. A word that begins
- * a unit does not begin one where it is itself the mistake (`run init()`). */
+/* Nested blocks are skipped as a whole. An arrow inside parentheses belongs to a conditional
+ * expression and is no separator. A keyword that normally begins a unit is skipped if it is
+ * itself the error, as in `run init()`. */
 void promela_recover(struct promela_parser *p) {
   uint32_t blocks = 0;
   if (promela_starts_unit(p->token.kind) && p->note.span.source == p->token.place.span.source &&

@@ -1,13 +1,13 @@
-/* parser.h - what the parts of the Promela parser share.
+/* parser.h - internal interface of the Promela parser.
  *
- * Recursive descent over the preprocessed tokens, with names resolved on the way
- * as far as they are known: what a name is (a constant, a type, a proctype, an inline)
- * decides how text is read. Labels, the targets of `run` and remote references are
- * resolved at the end (resolve.c), formulas are read at the end.
+ * The parser works by recursive descent over the preprocessed tokens. It resolves names as it
+ * goes, because the parse depends on whether a name is a constant, type, proctype or inline.
+ * Gotos, the targets of `run` and remote references are resolved later (resolve.c), and
+ * formulas are parsed last.
  *
- * After an error the parser is in panic: everything returns up to the statement, which
- * skips to where it makes sense to go on. So a statement has one message. Where the
- * structure is broken (a missing fi, a brace) it stops altogether.
+ * A syntax error puts the parser in panic mode: functions return NULL or false up to the
+ * enclosing sequence, which skips to the next statement. A statement thus gets one message. If
+ * the structure is broken, as by a missing `fi` or brace, parsing stops.
  */
 #ifndef CAIRN_LANG_PROMELA_PARSE_PARSER_H
 #define CAIRN_LANG_PROMELA_PARSE_PARSER_H
@@ -22,21 +22,21 @@ struct promela_inline {
   const char *name;
   struct span definition;
   struct promela_tokens parameters;
-  const struct promela_token *begin, *end; /* with its braces */
+  const struct promela_token *begin, *end; /* the body, including its braces */
   bool is_busy;
 };
 
-/* What a variable's name means from its declaration to the end of its block. */
+/* Binds a name to a variable, from its declaration to the end of its block. */
 struct promela_binding {
   struct promela_variable *variable;
   struct promela_name *name;
-  struct promela_binding *hidden;  /* what the name means outside of the block */
-  struct promela_binding *sibling; /* another one of the block */
+  struct promela_binding *hidden;  /* the outer binding that this one shadows */
+  struct promela_binding *sibling; /* the next binding of the same block */
   uint32_t depth;
-  bool is_bad; /* stands for a name that was reported: nothing more is said of it */
+  bool is_bad; /* placeholder for a name already reported; suppresses further errors */
 };
 
-/* A name with all that it can mean. */
+/* An interned name with all of its current meanings. */
 struct promela_name {
   const char *text;
   uint32_t length;
@@ -49,23 +49,24 @@ struct promela_name {
   struct promela_label_list labels; /* of all proctypes */
 };
 
-/* One text that tokens are read from: the model, the body of an inline, an argument. */
+/* A source of tokens: the model, the body of an inline, or an argument of an inline. */
 struct promela_frame {
   const struct promela_token *at, *end;
-  struct promela_inline *in; /* NULL: no body of an inline */
+  struct promela_inline *in; /* NULL unless this is the body of an inline */
   struct promela_tokens *arguments;
-  struct promela_expr *target; /* of `x = f(…)`: where `return` assigns */
+  struct promela_expr *target; /* in `x = f(…)`: what `return` assigns to */
   const struct promela_call *call;
-  const struct promela_place *stands_for;    /* an argument: for this parameter */
-  bool is_first, first_newline, first_space; /* white space is the parameter's */
+  const struct promela_place *stands_for; /* for an argument: the parameter it replaces */
+  /* the first token inherits the parameter's spacing */
+  bool is_first, first_newline, first_space;
 };
 
-/* A goto whose label is looked for at the end of its proctype. */
+/* A goto, to be resolved at the end of its proctype. */
 struct promela_jump {
   struct promela_stmt *stmt, *d_step;
   struct promela_name *name;
   struct promela_place place;
-  const uint32_t *block; /* those around it, the innermost first */
+  const uint32_t *block; /* the enclosing blocks, innermost first */
   uint32_t n_blocks;
 };
 
@@ -81,7 +82,7 @@ struct promela_scope {
   uint32_t block;
 };
 
-/* The parts of the grammar that contain each other. */
+/* Mutually recursive grammar rules, called indirectly to avoid cycles between the files. */
 struct promela_grammar {
   struct promela_expr *(*primary)(struct promela_parser *);
   bool (*receive)(struct promela_parser *, struct promela_exprs *);
@@ -90,7 +91,7 @@ struct promela_grammar {
 
 struct promela_parser {
   const struct promela_grammar *grammar;
-  struct arena *arena, *tree; /* as those of the model */
+  struct arena *arena, *tree; /* the same as the model's */
   struct diag *diag;
   struct promela_model *model;
 
@@ -103,21 +104,21 @@ struct promela_parser {
   uint32_t n_read;
   struct promela_token held, ahead;
   bool has_held, has_ahead;
-  enum promela_token_kind last, last_token; /* for semicolons that are left out */
+  enum promela_token_kind last, last_token; /* for implied semicolons */
   uint32_t parentheses;
   bool in_sequence;
 
-  struct promela_token token; /* the next one */
-  struct span last_span;      /* of the last one taken */
+  struct promela_token token; /* the current token, not yet consumed */
+  struct span last_span;      /* of the last consumed token */
   struct span
-      last_in_text; /* the same, in the text that is read: an inline's, not an argument's */
+      last_in_text; /* like last_span, but widened to a macro call, or an inline's parameter */
   enum promela_token_kind taken;
-  struct promela_tokens log;   /* taken since the statement began */
+  struct promela_tokens log;   /* tokens consumed since the statement began */
   struct promela_tokens shown; /* scratch space of shown.c */
   bool panic, stopped;
-  struct promela_place note; /* of the last error, for its notes */
+  struct promela_place note; /* position of the last error, for its notes */
   bool has_note;
-  uint32_t depth; /* of sequences and expressions being read */
+  uint32_t depth; /* nesting of sequences and expressions */
 
   /* names.c */
   struct promela_name **names; /* a hash table with chains */
@@ -130,10 +131,10 @@ struct promela_parser {
   /* the proctype being read */
   struct promela_proctype *proctype;
   struct promela_stmt *loop, *d_step; /* innermost loop, outermost d_step */
-  bool has_statements;                /* before here in the proctype */
+  bool has_statements;                /* a statement has been parsed in this proctype */
   bool in_formula;
-  bool is_asked;     /* the text is a condition of the command line */
-  bool allow_struct; /* a whole struct may be here: it is passed or sent */
+  bool is_asked;     /* the text is a command-line condition */
+  bool allow_struct; /* a whole struct is allowed: in messages and arguments */
   struct {
     struct promela_jump *at;
     uint32_t n, capacity;
@@ -145,27 +146,28 @@ struct promela_parser {
   struct {
     struct promela_tokens *at;
     uint32_t n, capacity;
-  } formulas; /* what follows each ltl */
+  } formulas; /* the tokens after each `ltl`, parsed last */
 };
 
 /* ---- stream.c ---- */
 
 void promela_stream_start(struct promela_parser *);
 void promela_advance(struct promela_parser *);
-/* The token after the next one. */
+/* The token after the current one. */
 const struct promela_token *promela_peek(struct promela_parser *);
-/* With the closing parenthesis of a call next: goes on in the body of the inline. */
+/* Continues reading in the body of an inline. The current token must be the call's closing
+ * parenthesis. Returns false after an error: recursion, or too deep a nesting. */
 bool promela_enter_inline(struct promela_parser *, struct promela_inline *,
                           struct promela_tokens *arguments, struct promela_expr *target,
                           struct promela_place call);
-/* What is between braces, as it is: the word before them is the next token. NULL after
- * a report. Afterwards the token after the braces is next. */
+/* Consumes `keyword [precondition] { … }` of embedded C, starting at the keyword, and returns
+ * the text in the braces. Returns NULL after an error. */
 const char *promela_raw_block(struct promela_parser *, const char **precondition);
-/* Skips a block in braces of the model's own text; the token before `{` is next. Gives the
- * tokens from `{` to `}`. */
+/* Skips the block in braces that follows the current token and returns its token range, braces
+ * included. Works only outside inlines. Returns false after an error. */
 bool promela_skip_block(struct promela_parser *, const struct promela_token **begin,
                         const struct promela_token **end);
-/* Goes on reading at a list of tokens. */
+/* Restarts the stream on the given tokens. */
 void promela_read_tokens(struct promela_parser *, const struct promela_token *begin,
                          const struct promela_token *end);
 
@@ -175,53 +177,60 @@ static inline bool promela_at(const struct promela_parser *p, enum promela_token
   return p->token.kind == kind;
 }
 
+/* Consumes the current token if it has this kind. promela_expect() otherwise reports an error,
+ * in which `where` describes the context. */
 bool promela_take(struct promela_parser *, enum promela_token_kind);
 bool promela_expect(struct promela_parser *, enum promela_token_kind, const char *where);
-/* Reports that the next token does not fit. Returns false. */
+/* Reports that `wanted` was expected at the current token. Returns false. */
 bool promela_unexpected(struct promela_parser *, const char *wanted);
 
-/* Reports unless in panic, and enters panic. True if it did report: then a hint may
- * follow. */
+/* Reports an error and enters panic mode, unless already in it. Returns whether it reported;
+ * only then may a hint follow. */
 bool promela_error(struct promela_parser *, struct promela_place, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
-/* Reports what does not disturb the reading. */
+/* Like promela_error(), but does not enter panic mode. */
 bool promela_complain(struct promela_parser *, struct promela_place, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 void promela_hint(struct promela_parser *, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
+/* Adds the macro and inline backtrace of the last error, which follows its hints. */
 void promela_finish_notes(struct promela_parser *);
-/* Gives up on the text. Returns false. */
+/* Abandons parsing. Returns false. */
 bool promela_stop(struct promela_parser *);
 
-/* habits.c: how a word of other languages is written here, or NULL; and after a message that
- * something is missing, a hint on what was meant, if that shows. */
+/* Hints for users of other languages (habits.c): the Promela equivalent of a foreign keyword,
+ * or NULL; a hint on the name of a temporal operator; and a hint after the error "expected
+ * `wanted`". */
 const char *promela_habit(const char *word);
 void promela_hint_of_formula(struct promela_parser *, const char *word);
 void promela_hint_for(struct promela_parser *, const char *wanted);
 
-/* One deeper; false after a report when it is too deep. */
+/* Increments `depth`, which the caller decrements later. Returns false after reporting that the
+ * nesting is too deep. */
 bool promela_deeper(struct promela_parser *);
 
+/* The span from `begin` to the last consumed token. */
 struct span promela_span_from(const struct promela_parser *, struct promela_place begin);
+/* The text of the logged tokens from index `begin` on. */
 const char *promela_logged(const struct promela_parser *, uint32_t begin);
-/* Notes the texts of a call's arguments. */
+/* Records the texts of a call's arguments, for display. */
 void promela_note_arguments(struct promela_parser *, struct promela_call *,
                             const struct promela_tokens *parameters,
                             const struct promela_tokens *arguments);
-/* A statement, or the logged tokens from `begin` on, with an inline's arguments in place. NULL
- * if there are none, so that the source will do. */
+/* The text of a statement, or of the logged tokens from `begin` on, with inline arguments
+ * substituted. NULL if it contains none, so that the source text can be shown. */
 const char *promela_shown(struct promela_parser *, const struct promela_stmt *);
 const char *promela_shown_part(struct promela_parser *, uint32_t begin);
 static inline struct promela_place promela_place_of(const struct promela_expr *e) {
   return (struct promela_place){.span = e->span, .call = e->call};
 }
 
-/* A word that only begins a part of the model: what is before it is at its end. */
+/* Whether the keyword can only begin a top-level unit, and so ends whatever precedes it. */
 bool promela_starts_unit(enum promela_token_kind);
 
-/* Ends a panic in a sequence: skips past the next separator, or to what ends it. */
+/* Leaves panic mode in a sequence: skips to the next separator or the end of the sequence. */
 void promela_recover(struct promela_parser *);
-/* Ends a panic between units. */
+/* Leaves panic mode at the top level. */
 void promela_recover_unit(struct promela_parser *);
 
 /* ---- names.c ---- */
@@ -230,43 +239,45 @@ struct promela_name *promela_intern(struct promela_parser *, const char *text, u
 struct promela_name *promela_intern_text(struct promela_parser *, const char *text);
 void promela_open_scope(struct promela_parser *);
 void promela_close_scope(struct promela_parser *);
-/* Makes the variable known in the innermost scope. False after a report. */
+/* Declares the variable in the innermost scope. Returns false after reporting a duplicate. */
 bool promela_bind(struct promela_parser *, struct promela_name *, struct promela_variable *,
                   struct promela_place);
-/* Takes a name that may be declared here: no constant, type, proctype or inline. NULL after a
- * report; `what` says whose name is missing. */
+/* Consumes a name that is being declared, which must not be a constant, type, proctype or
+ * inline. Returns NULL after an error; `what` describes the expected name. */
 struct promela_name *promela_new_name(struct promela_parser *, const char *what,
                                       struct promela_place *);
-/* The variable of that name, or NULL after a report (once per name). */
+/* The variable of that name, or NULL after an error. An undeclared name is reported once; later
+ * uses get its placeholder and enter panic mode silently. */
 struct promela_variable *promela_find_variable(struct promela_parser *, struct promela_name *,
                                                struct promela_place);
-/* From now on the name means something that nobody complains about. */
+/* Binds the name to a placeholder, which suppresses further errors about it. */
 void promela_forgive(struct promela_parser *, struct promela_name *);
 struct promela_variable *promela_field_named(const struct promela_struct *, const char *name);
-/* How many scalars a type has: 1, or those of the struct. */
+/* The number of scalars in a type: 1, or the total of a struct's fields. */
 uint32_t promela_scalars(const struct promela_type *);
 
 /* ---- expr.c, primary.c ---- */
 
-/* expr: no empty() and its like but after && and || (then promela_parse_condition). */
+/* An expression in which empty, nempty, full and nfull are not allowed. */
 struct promela_expr *promela_parse_expr(struct promela_parser *);
-/* full_expr: the same, and those too. */
+/* An expression that may also have those four as operands of && and ||, or as the whole. */
 struct promela_expr *promela_parse_condition(struct promela_parser *);
 bool promela_parse_exprs(struct promela_parser *, struct promela_exprs *);
-/* A signed integer of constants and + - * / %, or one initialised scalar. */
+/* A constant expression, or a scalar variable, which stands for its constant initial value (0
+ * without one) and sets *is_name. `what` names the constant in errors. */
 bool promela_parse_const(struct promela_parser *, const char *what, int32_t *value,
                          bool *is_name);
 struct promela_expr *promela_parse_primary(struct promela_parser *);
-/* A variable, an element or a field. `whole`: an array without an index will do. */
+/* A variable, array element or field. `whole` also allows a whole array or struct. */
 struct promela_expr *promela_parse_place(struct promela_parser *, bool whole);
-/* The arguments of a receive; `close` ends them. */
+/* The arguments of a receive or poll. */
 bool promela_parse_receive(struct promela_parser *, struct promela_exprs *);
 struct promela_expr *promela_new_expr(struct promela_parser *, enum promela_expr_kind,
                                       struct promela_place begin);
-/* priority, with the word taken: a number from 1 to 255. NULL after a report. */
+/* The number from 1 to 255 after the keyword `priority`. Returns NULL after an error. */
 struct promela_expr *promela_parse_priority(struct promela_parser *);
 struct promela_expr *promela_number(struct promela_parser *, int32_t, struct promela_place);
-/* The value of a constant expression. */
+/* Evaluates a constant expression. Returns false if it cannot be evaluated. */
 bool promela_fold(const struct promela_expr *, int32_t *value);
 
 /* ---- type.c ---- */
@@ -275,13 +286,13 @@ bool promela_at_declaration(struct promela_parser *);
 bool promela_at_type(const struct promela_parser *);
 bool promela_at_typedef_name(struct promela_parser *);
 struct promela_type promela_basic_type(enum promela_token_kind);
-/* [: NAME] after mtype: the set it is of. */
+/* Parses the optional `: NAME` after mtype and sets type->mtype. */
 bool promela_parse_subtype(struct promela_parser *, struct promela_type *);
-/* The set of that name (NULL: plain mtype); made if it is new. */
+/* Finds or creates the mtype set of that name (NULL: plain mtype). */
 struct promela_mtype *promela_mtype_named(struct promela_parser *, const char *name);
-/* The names of a set, after its brace. */
+/* Parses the constants of an mtype declaration, after its opening brace. */
 bool promela_parse_symbols(struct promela_parser *, struct promela_mtype *);
-/* [ capacity ] of { types }; NULL after a report. */
+/* [ capacity ] of { types }. Returns NULL after an error. */
 struct promela_channel *promela_parse_channel(struct promela_parser *);
 
 /* ---- decl.c ---- */
@@ -299,26 +310,26 @@ void promela_parse_typedef(struct promela_parser *);
 
 /* ---- stmt.c, loop.c, simple.c, message.c ---- */
 
-/* sequence up to `}`, fi, od, ::, which are left. */
+/* Parses a sequence up to, but excluding, `}`, `fi`, `od` or `::`. */
 struct promela_sequence *promela_parse_sequence(struct promela_parser *);
 /* { sequence } with a scope of its own. */
 struct promela_sequence *promela_parse_block(struct promela_parser *, const char *what);
-/* A statement without parts; what it is called with is new and has its place. */
+/* Parses a simple statement into a node fresh from promela_new_stmt(). */
 bool promela_parse_simple(struct promela_parser *, struct promela_stmt *);
 bool promela_parse_message(struct promela_parser *, struct promela_stmt *);
 struct promela_stmt *promela_new_stmt(struct promela_parser *, enum promela_stmt_kind);
-/* The next token uses a feature that rules out reductions: *first is where that happens first.
- */
+/* Records the current token in *first, unless that is set, as the first use of a feature that
+ * rules out reductions. */
 static inline void promela_note_use(const struct promela_parser *p, struct span *first) {
   if (first->source == NULL)
     *first = p->token.place.span;
 }
-/* Ends a statement: its text and span. */
+/* Completes a statement's span and texts. */
 void promela_end_stmt(struct promela_parser *, struct promela_stmt *);
-/* for and select, with the word next; what they are called with is new. */
+/* Parse `for` and `select`, starting at the keyword, into a fresh node. */
 bool promela_parse_for(struct promela_parser *, struct promela_stmt *);
 bool promela_parse_select(struct promela_parser *, struct promela_stmt *);
-/* A call of an inline, whose body comes as the statement. NULL: reported. */
+/* Parses a call of an inline and returns its body as a BLOCK, or NULL after an error. */
 struct promela_stmt *promela_parse_call(struct promela_parser *, struct promela_inline *,
                                         struct promela_expr *target);
 
@@ -333,17 +344,17 @@ struct promela_label *promela_declare_label(struct promela_parser *, struct prom
                                             struct promela_place, struct promela_stmt *);
 void promela_resolve_jumps(struct promela_parser *);
 void promela_resolve_lates(struct promela_parser *);
-/* A statement by itself: what is sent where, what is assigned. */
+/* Checks the operands of a simple statement. Returns false after an error. */
 bool promela_check_stmt(struct promela_parser *, const struct promela_stmt *);
-/* An expression that is read: no `_`, and `run` only where it is the whole. False after a
- * report. */
+/* Checks an expression whose value is read: it may not contain `_`, and may be a `run` only as
+ * a whole and if `may_run`. Returns false after an error. */
 bool promela_check_value(struct promela_parser *, const struct promela_expr *, bool may_run);
 void promela_check_model(struct promela_parser *);
 
 /* ---- differs.c ---- */
 
-/* Notes where Spin departs from its language reference: at a statement that is read, of an
- * option, at a declaration among statements. */
+/* Report where Spin departs from its language reference in a statement, an option or a local
+ * declaration that was just parsed. */
 void promela_note_stmt(struct promela_parser *, const struct promela_stmt *);
 void promela_note_option(struct promela_parser *, const struct promela_sequence *);
 void promela_note_declaration(struct promela_parser *, const struct promela_stmt *);

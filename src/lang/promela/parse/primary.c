@@ -1,4 +1,5 @@
-/* primary.c - the operands of operators. */
+/* primary.c - primary expressions: literals, variables, built-in functions, run, polls, remote
+ * references and parentheses. */
 #include "lang/promela/parse/parser.h"
 
 #include <errno.h>
@@ -53,7 +54,7 @@ static struct promela_expr *parse_character(struct promela_parser *p) {
   return promela_number(p, (unsigned char)c, token.place);
 }
 
-/* word ( expr ) */
+/* keyword ( expr ), or keyword ( lvalue ) if the argument is a channel */
 static struct promela_expr *parse_function(struct promela_parser *p,
                                            enum promela_expr_kind kind, bool of_channel) {
   const struct promela_place begin = p->token.place;
@@ -179,7 +180,7 @@ static struct promela_expr *parse_remote(struct promela_parser *p, struct promel
   return e;
 }
 
-/* The names that the language declares; NULL if it is none. */
+/* Parses a predefined variable. Returns NULL if the name is not one, or after an error. */
 static struct promela_expr *parse_predefined(struct promela_parser *p) {
   static const struct {
     const char *text;
@@ -201,7 +202,7 @@ static struct promela_expr *parse_predefined(struct promela_parser *p) {
           names[i].text);
       return NULL;
     }
-    /* A claim asks as process 0, of priority 1. */
+    /* In a claim, _pid is 0 and _priority is 1. */
     const bool is_known = is_own && in_claim(p);
     if (names[i].kind == PROMELA_LAST || names[i].kind == PROMELA_PRIORITY)
       promela_note_use(p, names[i].kind == PROMELA_LAST ? &p->model->last_use
@@ -220,7 +221,7 @@ static struct promela_expr *parse_predefined(struct promela_parser *p) {
 
 /* ---- variables ---- */
 
-/* [ expr ] after a variable, or what is wrong without. */
+/* Parses the optional [ expr ] after a variable. An array needs it unless `whole` is set. */
 static bool parse_index(struct promela_parser *p, struct promela_expr *e, bool whole) {
   struct promela_variable *variable = e->variable;
   if (promela_at(p, PROMELA_T_OPEN_INDEX)) {
@@ -247,7 +248,7 @@ static bool parse_index(struct promela_parser *p, struct promela_expr *e, bool w
   return true;
 }
 
-/* place: NAME [ [ expr ] ] {. NAME [ [ expr ] ]} */
+/* lvalue: NAME [ [ expr ] ] {. NAME [ [ expr ] ]} */
 static struct promela_expr *parse_variable(struct promela_parser *p, struct promela_name *name,
                                            bool whole) {
   const struct promela_place begin = p->token.place;
@@ -308,7 +309,7 @@ struct promela_expr *promela_parse_place(struct promela_parser *p, bool whole) {
   return e;
 }
 
-/* poll: place ?[ arguments ] | place ??[ arguments ], after the place */
+/* poll: ?[ arguments ] | ??[ arguments ], after the channel */
 static struct promela_expr *parse_poll(struct promela_parser *p, struct promela_expr *channel) {
   struct promela_expr *e = promela_new_expr(p, PROMELA_POLL, promela_place_of(channel));
   e->a = channel;
@@ -327,7 +328,8 @@ static struct promela_expr *parse_poll(struct promela_parser *p, struct promela_
   return e;
 }
 
-/* What begins with a name. */
+/* An expression that begins with a name: an mtype constant, remote reference, variable or
+ * poll. */
 static struct promela_expr *parse_name(struct promela_parser *p) {
   const struct promela_place place = p->token.place;
   struct promela_name *name = promela_intern(p, p->token.text, p->token.length);
@@ -353,7 +355,7 @@ static struct promela_expr *parse_name(struct promela_parser *p) {
   return is_receive && promela_peek(p)->kind == PROMELA_T_OPEN_INDEX ? parse_poll(p, e) : e;
 }
 
-/* : expr ), after the condition and the first value */
+/* Parses `: expr )`, the rest of the conditional expression `(a -> b : expr)`. */
 static struct promela_expr *parse_other_value(struct promela_parser *p,
                                               struct promela_place begin,
                                               struct promela_expr *a, struct promela_expr *b) {
@@ -374,13 +376,13 @@ static struct promela_expr *parse_other_value(struct promela_parser *p,
   return e;
 }
 
-/* Not one in parentheses. */
+/* Whether `e` is an implication without parentheses around it. */
 static bool is_implication(const struct promela_expr *e) {
   return e->kind == PROMELA_IMPLIES && e->span.begin == e->a->span.begin;
 }
 
-/* ( condition ) | ( expr -> expr : expr ). In a formula what is before ':' has been read as an
- * implication. */
+/* ( condition ) | ( expr -> expr : expr ). In a formula, the part before ':' is first parsed as
+ * an implication and then taken apart. */
 static struct promela_expr *parse_parentheses(struct promela_parser *p) {
   const struct promela_place begin = p->token.place;
   promela_advance(p);

@@ -1,4 +1,4 @@
-/* remark.c - notes where Spin departs from its own language reference. */
+/* remark.c - reports each remark on a difference from Spin once. */
 #include "lang/promela/parse/remark.h"
 
 #include <string.h>

@@ -1,8 +1,8 @@
-/* remark.h - notes where Spin departs from its own language reference.
+/* remark.h - remarks on where Spin departs from its own language reference.
  *
- * Cairn follows the reference, so that counts and verdicts may differ from Spin's at such
- * a place; docs/reference/promela.md has the table. Each place is named once, however often it
- * is read (an inline that is called twice), unless the options turn the notes off.
+ * Cairn follows the reference, so its counts and verdicts may differ from Spin's for such
+ * constructs; docs/reference/promela.md lists them. A remark is reported once per source
+ * position, even in an inline that is called twice. An option turns remarks off.
  */
 #ifndef CAIRN_LANG_PROMELA_PARSE_REMARK_H
 #define CAIRN_LANG_PROMELA_PARSE_REMARK_H
@@ -10,7 +10,7 @@
 #include "base/diag.h"
 #include "lang/promela/parse/ast.h"
 
-/* Notes `text`, which must live as long as the model, at the place; `hint` may be NULL. */
+/* Reports a remark. `text` must live as long as the model; `hint` may be NULL. */
 void promela_remark(struct promela_model *, struct diag *, struct span, const char *text,
                     const char *hint);
 

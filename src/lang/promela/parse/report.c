@@ -1,4 +1,4 @@
-/* report.c - messages at tokens, with notes on the macros and inlines they are in. */
+/* report.c - the parser's diagnostics, with a backtrace of macros and inlines. */
 #include "lang/promela/parse/parser.h"
 
 #include <stdio.h>

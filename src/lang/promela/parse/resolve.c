@@ -1,15 +1,15 @@
-/* resolve.c - what can be resolved only when more of the text is known: gotos at the
- * end of their proctype; run, P[i]@label and P[i]:x at the end of the model.
+/* resolve.c - resolves forward references: gotos at the end of their proctype, and run,
+ * P[i]@label and P[i]:x at the end of the model.
  *
- * Labels belong to their block; those inside of an inline to the call, so that an inline
- * with a label may be called twice. A goto looks in the blocks around it, in its own call
- * first, then in the calls around it, then anywhere in the proctype.
+ * A label belongs to its block and, inside an inline, to the call, so an inline with a label
+ * may be called twice. A goto searches its own call first, starting with the enclosing blocks,
+ * then the enclosing calls, then the whole proctype.
  */
 #include "lang/promela/parse/parser.h"
 
 #include <string.h>
 
-/* Another label of that name in this use of the text, the last one; NULL: none. */
+/* The last label of that name in this proctype and inline call, or NULL. */
 static struct promela_label *last_label(const struct promela_name *name,
                                         const struct promela_proctype *owner,
                                         const struct promela_call *call) {
@@ -32,7 +32,8 @@ static struct promela_label *label_in_block(const struct promela_name *name,
   return NULL;
 }
 
-/* Blocks may each have a label of the name. False after a report. */
+/* Returns false after reporting a duplicate in the same block. A label of the same name in
+ * another block only causes a warning. */
 static bool check_label(struct promela_parser *p, const struct promela_name *name,
                         struct promela_place place, uint32_t block) {
   const struct promela_label *old = label_in_block(name, p->proctype, place.call, block);
@@ -72,8 +73,8 @@ struct promela_label *promela_declare_label(struct promela_parser *p, struct pro
   return label;
 }
 
-/* In one use of the text: of the blocks around the goto the innermost that has one, else the
- * last one, as in Spin. */
+/* Finds the goto's label within one inline call: that of the innermost enclosing block that has
+ * one, or else the last one, as in Spin. */
 static struct promela_label *label_for(const struct promela_jump *jump,
                                        const struct promela_proctype *owner,
                                        const struct promela_call *call) {
@@ -117,7 +118,8 @@ static void report_unknown(struct promela_parser *p, const struct promela_jump *
     promela_hint(p, "did you mean '%s'?", other);
 }
 
-/* In front of a goto, a label that means something is a place of its own. */
+/* Whether the statement has an end, accept or progress label. Such a label makes even a goto a
+ * control location. */
 static bool is_place(const struct promela_stmt *stmt) {
   for (uint32_t i = 0; i < stmt->labels.n; i++) {
     const struct promela_label *l = stmt->labels.at[i];
@@ -127,7 +129,7 @@ static bool is_place(const struct promela_stmt *stmt) {
   return false;
 }
 
-/* Gotos that lead only to gotos go nowhere. */
+/* Reports a cycle that consists only of gotos. */
 static void check_cycle(struct promela_parser *p, const struct promela_jump *jump) {
   const struct promela_stmt *at = jump->stmt;
   for (uint32_t i = 0; i < 1000; i++) {

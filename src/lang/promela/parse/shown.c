@@ -1,8 +1,8 @@
-/* shown.c - the text of a statement inside an inline, with the actual arguments.
+/* shown.c - the display text of a statement inside an inline, with the actual arguments.
  *
- * A statement is its source text with each parameter replaced, so macros stay as written. An
- * argument or a part of a loop's head has no reliable span, and is joined from its tokens.
- * These have their macros expanded; a macro without parameters gets its name back.
+ * A statement is displayed as its source text with each parameter replaced, so macros stay as
+ * written. An argument or a part of a loop's head has no reliable span and is joined from its
+ * tokens instead. Macros are expanded in those, but an object-like macro gets its name back.
  */
 #include "lang/promela/parse/parser.h"
 
@@ -27,7 +27,7 @@ static bool is_name(struct span span) {
   return span.begin < span.end;
 }
 
-/* On one line, without control characters, and cut to the width. */
+/* The text on one line, without control characters, truncated to DISPLAY_WIDTH. */
 static const char *squeezed(struct promela_parser *p, const char *text) {
   const struct source line = {.text = text, .length = (uint32_t)strlen(text)};
   return source_squeeze(p->tree, (struct span){&line, 0, line.length}, SHOWN_WIDTH);
@@ -40,7 +40,7 @@ static bool replaces_in(const struct promela_token *token, struct span use) {
   return token->stands_for != NULL && is_same_span(token->stands_for->span, use);
 }
 
-/* How many of the n tokens, from i on, a macro's name can stand for; 0 if none. */
+/* The number of tokens from index i on that one object-like macro produced, or 0. */
 static uint32_t macro_length(const struct promela_token *token, uint32_t i, uint32_t n) {
   const struct span use = token[i].place.span;
   uint32_t end = i;
@@ -55,6 +55,7 @@ static uint32_t macro_length(const struct promela_token *token, uint32_t i, uint
   return end - i;
 }
 
+/* Joins tokens into display text, restoring the names of object-like macros. */
 static const char *joined(struct promela_parser *p, const struct promela_token *token,
                           uint32_t n) {
   p->shown.n = 0;

@@ -1,8 +1,8 @@
-/* simple.c - the statements without parts, and calls of inlines.
+/* simple.c - simple statements and calls of inlines.
  *
- *   simple  place = condition | place = inline ( … ) | place ++ | place --
- *         | place ! … | place ? … (message.c) | condition | else | break | goto NAME
- *         | assert condition | printf ( string {, expr} ) | printm ( place )
+ *   simple  lvalue = condition | lvalue = inline ( … ) | lvalue ++ | lvalue --
+ *         | lvalue ! … | lvalue ? … (message.c) | condition | else | break | goto NAME
+ *         | assert condition | printf ( string {, expr} ) | printm ( expr )
  *         | set_priority ( expr , expr ) | c_code { … } | return condition
  */
 #include "lang/promela/parse/parser.h"
@@ -39,7 +39,7 @@ static bool parse_break(struct promela_parser *p, struct promela_stmt *stmt) {
   return true;
 }
 
-/* What was taken since `begin`, without parentheses around all of it. */
+/* The text of the logged tokens from `begin` on, without parentheses that enclose all of it. */
 static const char *logged_inside(const struct promela_parser *p, uint32_t begin) {
   uint32_t open = 0, i = begin;
   for (; i < p->log.n; i++) {
@@ -63,7 +63,7 @@ static bool parse_assert(struct promela_parser *p, struct promela_stmt *stmt) {
   return stmt->a != NULL;
 }
 
-/* A format that does not fit its values is printed as well as it can be. */
+/* A format that does not match its arguments only causes a warning. */
 static void check_format(struct promela_parser *p, const struct promela_stmt *stmt,
                          struct span span) {
   uint32_t wanted = 0;
@@ -132,7 +132,7 @@ static bool parse_c_code(struct promela_parser *p, struct promela_stmt *stmt) {
   return stmt->text != NULL;
 }
 
-/* return condition: assigns to the target of the call that we are in */
+/* return condition: assigns to the target of the innermost inline call */
 static bool parse_return(struct promela_parser *p, struct promela_stmt *stmt) {
   const struct promela_place begin = p->token.place;
   struct promela_expr *target = NULL;
@@ -158,7 +158,7 @@ static bool parse_return(struct promela_parser *p, struct promela_stmt *stmt) {
 
 /* ---- calls of inlines ---- */
 
-/* What cannot be in an expression cannot be an argument. */
+/* Whether the token may occur in an argument of an inline, which must be an expression. */
 static bool fits_argument(enum promela_token_kind kind, uint32_t parentheses) {
   switch (kind) {
   case PROMELA_T_SEMICOLON:
@@ -185,7 +185,8 @@ static bool fits_argument(enum promela_token_kind kind, uint32_t parentheses) {
   }
 }
 
-/* ( argument {, argument} ) as lists of tokens; the closing parenthesis stays next. */
+/* Reads ( argument {, argument} ) into token lists and stops at the closing parenthesis. *n
+ * counts all arguments, but only `capacity` are stored. */
 static bool read_arguments(struct promela_parser *p, struct promela_tokens *list, uint32_t room,
                            uint32_t *n) {
   const struct promela_place begin = p->token.place;
@@ -329,7 +330,7 @@ static bool at_place_operator(const struct promela_parser *p) {
   }
 }
 
-/* What begins with an expression. */
+/* A statement that begins with an expression: an assignment, send, receive or condition. */
 static bool parse_expression(struct promela_parser *p, struct promela_stmt *stmt) {
   struct promela_expr *e = promela_parse_condition(p);
   if (e == NULL)

@@ -1,11 +1,10 @@
-/* stmt.c - sequences, labels, and the statements with parts.
+/* stmt.c - sequences, labels and compound statements.
  *
  *   sequence  step {separator {separator} step} [separator]
- *   step      declaration | (xr | xs) place {, place} | stmt [unless stmt]
+ *   step      declaration | (xr | xs) lvalue {, lvalue} | stmt [unless stmt]
  *   stmt      NAME : [stmt] | if … | do … | for … | atomic … | d_step … | { … } | simple
  *
- * A separator is ; or ->. The statements without parts are in simple.c, for and select in
- * loop.c.
+ * A separator is ; or ->. Simple statements are in simple.c, for and select in loop.c.
  */
 #include "lang/promela/parse/parser.h"
 
@@ -41,7 +40,7 @@ struct promela_sequence *promela_parse_block(struct promela_parser *p, const cha
 
 /* ---- if and do ---- */
 
-/* An 'else' that begins no option waits for nothing. */
+/* Warns of an `else` that is not first in its option, where it never blocks. */
 static void warn_of_else(struct promela_parser *p, const struct promela_sequence *option) {
   for (uint32_t i = 1; i < option->n; i++)
     if (option->at[i]->kind == PROMELA_ELSE) {
@@ -141,7 +140,7 @@ static bool parse_braces(struct promela_parser *p, struct promela_stmt *stmt) {
   return stmt->body != NULL;
 }
 
-/* A call of an inline: its body is the block that comes next. */
+/* A call of an inline, without a target for its result. */
 static struct promela_stmt *parse_call_stmt(struct promela_parser *p) {
   struct promela_name *name = promela_intern(p, p->token.text, p->token.length);
   return promela_parse_call(p, name->in, NULL);
@@ -187,7 +186,7 @@ struct pending_labels {
   uint32_t n, capacity;
 };
 
-/* NAME : in front of a statement, as often as there are. */
+/* labels: {NAME :} */
 static bool parse_labels(struct promela_parser *p, struct pending_labels *labels) {
   while (at_label(p)) {
     struct promela_place place;
@@ -201,7 +200,7 @@ static bool parse_labels(struct promela_parser *p, struct pending_labels *labels
     if (promela_at_declaration(p) || promela_at(p, PROMELA_T_XR) ||
         promela_at(p, PROMELA_T_XS)) {
       promela_complain(p, place, "a label goes before a statement, not before a declaration");
-      struct promela_variables known = {0}; /* what it declares is not missed later */
+      struct promela_variables known = {0}; /* parse it anyway, to avoid "undeclared" errors */
       if (promela_at_declaration(p))
         (void)promela_parse_declaration(p, PROMELA_DECL_LOCAL, NULL, &known);
       p->panic = true;
@@ -211,7 +210,7 @@ static bool parse_labels(struct promela_parser *p, struct pending_labels *labels
   return true;
 }
 
-/* A label with nothing after it is before a skip. */
+/* A label without a statement gets a skip. */
 static void make_skip(struct promela_parser *p, struct promela_stmt *stmt,
                       struct promela_place place) {
   stmt->kind = PROMELA_EXPR;
@@ -247,7 +246,7 @@ static struct promela_stmt *parse_stmt(struct promela_parser *p) {
   return good ? stmt : NULL;
 }
 
-/* unless stmt, after the first one */
+/* unless stmt, after the main statement */
 static struct promela_stmt *parse_escape(struct promela_parser *p, struct promela_stmt *main) {
   const struct promela_place place = p->token.place;
   struct promela_stmt *stmt = promela_new_stmt(p, PROMELA_UNLESS);
@@ -315,7 +314,7 @@ static struct promela_stmt *parse_step(struct promela_parser *p) {
   return stmt;
 }
 
-/* Skips what a step with an error left over. False if there is no way to go on. */
+/* Skips the rest of a faulty step. Returns false if parsing cannot continue. */
 static bool recover(struct promela_parser *p) {
   promela_recover(p);
   return !p->stopped && !promela_at(p, PROMELA_T_END);

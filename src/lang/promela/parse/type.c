@@ -1,4 +1,4 @@
-/* type.c - types: the basic ones, sets of symbolic names, and what a channel carries. */
+/* type.c - types: the basic types, mtype sets and channel initialisers. */
 #include "lang/promela/parse/parser.h"
 
 #include <string.h>
@@ -41,7 +41,6 @@ struct promela_type promela_basic_type(enum promela_token_kind kind) {
   }
 }
 
-/* The set of that name (NULL: plain mtype); made if it is new. */
 struct promela_mtype *promela_mtype_named(struct promela_parser *p, const char *name) {
   for (uint32_t i = 0; i < p->model->mtypes.n; i++) {
     struct promela_mtype *set = p->model->mtypes.at[i];
@@ -72,9 +71,9 @@ bool promela_parse_subtype(struct promela_parser *p, struct promela_type *type) 
   return true;
 }
 
-/* ---- symbolic names ---- */
+/* ---- mtype constants ---- */
 
-/* NAME {[,] NAME} } : numbers are given when the last name is known. */
+/* NAME {[,] NAME} }. The names are numbered from the last one, so only after all are read. */
 bool promela_parse_symbols(struct promela_parser *p, struct promela_mtype *set) {
   const uint32_t first = set->symbols.n;
   while (!promela_at(p, PROMELA_T_CLOSE_BLOCK)) {

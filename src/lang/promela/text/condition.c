@@ -1,7 +1,8 @@
-/* condition.c - what follows #if: an integer expression as in C.
+/* condition.c - evaluates the integer expression of an #if, as in C.
  *
- * `defined` is answered before macros are expanded; names that are left are 0.
- * Values have 64 bits, signed or not.
+ * `defined` is evaluated before macros are expanded, and the remaining names are 0. Values are
+ * 64 bits wide, signed or unsigned. The parameter `evaluated` is false in an operand that
+ * short-circuiting skips, where division by zero is no error.
  */
 #include "lang/promela/text/preprocess.h"
 
@@ -13,13 +14,13 @@
 struct reader {
   struct promela_preprocessor *pp;
   const struct promela_token *at, *end;
-  struct span where; /* the directive: for what is missing at its end */
+  struct span where; /* the directive, for errors at the end of the line */
   uint32_t depth;
 };
 
 struct value {
   int64_t at;
-  bool is_unsigned; /* as in C: then what it meets is taken without a sign, too */
+  bool is_unsigned; /* as in C, this makes the other operand unsigned too */
 };
 
 struct sign {
@@ -53,7 +54,7 @@ static struct value fail(struct reader *r, const char *what) {
 
 /* ---- values ---- */
 
-/* As in C: what does not fit in a signed number has no sign either. */
+/* As in C, a literal that is too large for a signed value is unsigned. */
 static struct value number(struct reader *r) {
   const struct promela_token *token = r->at++;
   const char *text = arena_text(r->pp->arena, token->text, token->length);
@@ -98,7 +99,7 @@ static struct value apply_unary(enum promela_token_kind kind, struct value a) {
   }
 }
 
-/* unary: (choice) | - unary | + unary | ! unary | ~ unary | number | character | name */
+/* unary: ( conditional ) | (- | + | ! | ~) unary | number | character | name */
 static struct value read_unary(struct reader *r, bool counts) {
   if (r->at == r->end)
     return fail(r, "expected a value in this condition");
@@ -146,7 +147,8 @@ static struct value divide(struct reader *r, bool is_rest, struct value a, struc
   return (struct value){at, is_unsigned};
 }
 
-/* By a negative count, the other way; the result has the type of the left side. */
+/* A negative count shifts in the other direction. The result has the type of the left
+ * operand. */
 static struct value shift(struct value a, bool left, struct value b) {
   int64_t n = b.at;
   if (n < 0 && !b.is_unsigned) {
@@ -227,7 +229,7 @@ static const struct sign *operator_at(const struct reader *r) {
   return NULL;
 }
 
-/* binary: unary {operator binary}, for operators of at least this strength */
+/* binary: unary {operator binary}, for operators of at least this precedence */
 static struct value read_binary(struct reader *r, int strength, bool counts) {
   struct value value = read_unary(r, counts);
   const struct sign *op;
@@ -241,7 +243,7 @@ static struct value read_binary(struct reader *r, int strength, bool counts) {
   return value;
 }
 
-/* choice: binary [? choice : choice] */
+/* conditional: binary [? conditional : conditional] */
 static struct value read_choice(struct reader *r, bool counts) {
   if (++r->depth > MAX_DEPTH)
     return fail(r, "this condition is nested too deep");
@@ -260,7 +262,7 @@ static struct value read_choice(struct reader *r, bool counts) {
   return value;
 }
 
-/* Copies the line with `defined X` and `defined (X)` answered. */
+/* Copies the line, replacing `defined X` and `defined (X)` by 0 or 1. */
 static void answer_defined(struct promela_preprocessor *pp, const struct promela_token *at,
                            uint32_t n, struct promela_tokens *out) {
   for (uint32_t i = 0; i < n; i++) {

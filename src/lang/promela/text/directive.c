@@ -1,8 +1,8 @@
-/* directive.c - lines that start with #, and the files they name.
+/* directive.c - preprocessor directives and the include stack.
  *
- * Files are read when they are included, relative to the folder of the file that
- * names them. An include may come back to a file that is open (guards make that
- * end), so depth and number are bounded instead.
+ * An included file is looked up relative to the including file, then in the -I directories. A
+ * file may include one that is already open, since include guards can end the recursion. The
+ * depth and total number of includes are therefore limited instead.
  */
 #include "lang/promela/text/preprocess.h"
 
@@ -17,7 +17,7 @@ static bool is_active(const struct promela_preprocessor *pp) {
   return pp->conditions.n == 0 || pp->conditions.at[pp->conditions.n - 1].is_active;
 }
 
-/* The rest of the line. */
+/* Appends the remaining tokens of the current line to `line`. */
 static void read_line(struct promela_preprocessor *pp, struct promela_tokens *line) {
   struct promela_lexer *x = &top_file(pp)->lexer;
   for (;;) {
@@ -37,7 +37,7 @@ bool promela_pp_enter(struct promela_preprocessor *pp, const struct source *sour
   struct promela_file *file = ARENA_PUSH(pp->arena, &pp->files);
   file->lexer = (struct promela_lexer){.source = source, .diag = pp->diag, .arena = pp->texts};
   file->n_conditions = pp->conditions.n;
-  /* An exact text still has its byte order mark. */
+  /* A source that was read verbatim (is_exact) still has its byte order mark. */
   if (source->length >= 3 && memcmp(source->text, "\xEF\xBB\xBF", 3) == 0)
     file->lexer.at = 3;
   return true;
@@ -49,7 +49,7 @@ static bool is_ellipsis(const struct promela_token *at, uint32_t i, uint32_t n) 
   return i + 1 < n && at[i].kind == PROMELA_T_DOTS && at[i + 1].kind == PROMELA_T_DOT;
 }
 
-/* name {, name} ) after the parenthesis; gives where the body starts. */
+/* Reads `name {, name} )`, which starts at token 2. Returns the index of the body. */
 static uint32_t read_parameters(struct promela_preprocessor *pp, struct promela_macro *macro,
                                 const struct promela_token *at, uint32_t n) {
   uint32_t i = 2;
@@ -115,8 +115,8 @@ static bool same_tokens(const struct promela_tokens *a, const struct promela_tok
   return same;
 }
 
-/* Warns, once, if the macro gives another meaning to a name of -D, also after an #undef. Of
- * several -D with one name the last counts. */
+/* Warns once if the macro redefines a -D macro differently, even after an #undef. Of several -D
+ * options with the same name, the last one counts. */
 static void warn_of_override(struct promela_preprocessor *pp,
                              const struct promela_macro *macro) {
   for (uint32_t i = pp->outside == NULL ? 0 : pp->given.n; i-- > 0;) {
@@ -160,7 +160,7 @@ void promela_pp_read_define(struct promela_preprocessor *pp, const struct promel
 
 /* ---- #include ---- */
 
-/* The path of a file that `from` names. */
+/* Resolves `name` relative to the directory of the file `from`. */
 static const char *path_beside(struct arena *arena, const char *from, const char *name,
                                uint32_t length) {
   const char *slash = strrchr(from, '/');
@@ -169,13 +169,14 @@ static const char *path_beside(struct arena *arena, const char *from, const char
   return arena_printf(arena, "%.*s%.*s", (int)(slash - from + 1), from, (int)length, name);
 }
 
-/* A file that an outer arena holds need not be on the disk any more. */
+/* A file that the outer arena has already loaded counts even if it is no longer on disk. */
 static bool exists(const struct promela_preprocessor *pp, const char *path) {
   struct arena *outer = arena_outer(pp->kept);
   return (outer != NULL && source_of_name(outer, path) != NULL) || access(path, F_OK) == 0;
 }
 
-/* Beside the including file, or else in a directory of -I. */
+/* Searches the including file's directory, then those of -I. If the file is in none, returns
+ * the first path, for the error message. */
 static const char *find_file(struct promela_preprocessor *pp, const char *name,
                              uint32_t length) {
   const char *beside = path_beside(pp->arena, top_file(pp)->lexer.source->name, name, length);
@@ -259,7 +260,7 @@ static bool name_is_defined(struct promela_preprocessor *pp, const struct promel
   return promela_pp_is_defined(pp, &line->at[0]);
 }
 
-/* The innermost #if of this file, or NULL after a report. */
+/* The innermost #if that this file opened, or NULL after reporting an error. */
 static struct promela_condition *own_condition(struct promela_preprocessor *pp,
                                                const struct promela_token *word) {
   if (pp->conditions.n > top_file(pp)->n_conditions)
@@ -269,6 +270,7 @@ static struct promela_condition *own_condition(struct promela_preprocessor *pp,
   return NULL;
 }
 
+/* Handles #elif, #elifdef, #elifndef and #else. */
 static void next_group(struct promela_preprocessor *pp, const struct promela_token *word,
                        const struct promela_tokens *line, bool is_else) {
   struct promela_condition *condition = own_condition(pp, word);
@@ -290,7 +292,8 @@ static void next_group(struct promela_preprocessor *pp, const struct promela_tok
   condition->was_active |= holds;
 }
 
-/* #if and its kin, which are watched in skipped text as well. False: another directive. */
+/* Handles the conditional directives, which count in skipped text too. Returns false for any
+ * other directive. */
 static bool do_conditional(struct promela_preprocessor *pp, const struct promela_token *word,
                            const struct promela_tokens *line) {
   const struct span where = word->place.span;
@@ -356,7 +359,8 @@ static void do_directive(struct promela_preprocessor *pp) {
   pp->files.at[pp->files.n - 1].lexer.skipping = !is_active(pp);
 }
 
-/* Leaves an included file. False at the end of all. */
+/* Pops the current file; after the model, enters the next appended file. Returns false at the
+ * end of the input or after an error. */
 static bool leave_file(struct promela_preprocessor *pp) {
   const uint32_t base = top_file(pp)->n_conditions;
   if (pp->conditions.n > base) {

@@ -1,9 +1,9 @@
-/* lexer.c - text into raw tokens, as a C preprocessor sees them.
+/* lexer.c - splits text into raw tokens, as a C preprocessor does.
  *
- * A backslash at the end of a line joins it to the next, inside of words too; then
- * the spelling is copied. A number is digits and what letters follow them, but no
- * dots: `1..N` is three tokens, and N may be a macro. There are no trigraphs.
- * What only embedded C may hold comes as OTHER and is refused by the parser.
+ * A backslash at the end of a line (a splice) joins it to the next, even inside a token, whose
+ * spelling is then copied. A number is a digit followed by digits and letters, but no dots:
+ * `1..N` is three tokens, and N may be a macro. There are no trigraphs. Characters that only
+ * embedded C may contain become PROMELA_T_OTHER, which the parser rejects elsewhere.
  */
 #include "lang/promela/text/token.h"
 
@@ -14,7 +14,7 @@ struct sign {
   enum promela_token_kind kind;
 };
 
-/* Longer signs before their beginnings. */
+/* A punctuator must precede its prefixes. */
 static const struct sign signs[] = {
     {"::", PROMELA_T_OPTION},      {"->", PROMELA_T_ARROW},
     {"..", PROMELA_T_DOTS},        {"##", PROMELA_T_PASTE},
@@ -58,7 +58,7 @@ static bool is_line_end(char c) {
   return c == '\n' || c == '\r';
 }
 
-/* Moves `at` over joined lines. */
+/* Returns the first offset from `at` on that does not start a splice. */
 static uint32_t skip_splices(const struct promela_lexer *x, uint32_t at) {
   const char *text = x->source->text;
   const uint32_t length = x->source->length;
@@ -115,7 +115,7 @@ static void skip_comment(struct promela_lexer *x) {
   step(x);
 }
 
-/* Skips what separates tokens and notes it. */
+/* Skips white space and comments, and sets the token's `space` and `newline`. */
 static void skip_blanks(struct promela_lexer *x, struct promela_token *token) {
   for (;;) {
     const char c = here(x);
@@ -133,7 +133,7 @@ static void skip_blanks(struct promela_lexer *x, struct promela_token *token) {
   }
 }
 
-/* The spelling from `begin` to the cursor, joined lines taken out. */
+/* Sets the token's text and span from `begin` to the cursor. The text omits splices. */
 static void spell(const struct promela_lexer *x, uint32_t begin, struct promela_token *token) {
   uint32_t end = x->at < x->source->length ? x->at : x->source->length;
   const char *text = x->source->text;
@@ -167,8 +167,8 @@ static void lex_name(struct promela_lexer *x, struct promela_token *token, uint3
   }
 }
 
-/* A string or a character, up to its quote. One that the line's end cuts is a lone
- * quote, as embedded C and texts under #if may have it. */
+/* A string or character literal. If it is not closed on its line, the quote alone becomes a
+ * token: embedded C and text excluded by #if may contain lone quotes. */
 static void lex_quoted(struct promela_lexer *x, struct promela_token *token, uint32_t begin) {
   const char quote = here(x);
   token->kind = quote == '"' ? PROMELA_T_STRING : PROMELA_T_CHAR;
@@ -196,7 +196,7 @@ static bool lex_sign(struct promela_lexer *x, struct promela_token *token, uint3
     step(x);
     if (signs[i].text[1] != '\0')
       step(x);
-    /* Spin reads --> as an arrow, and models have it. */
+    /* Spin reads --> as an arrow, and existing models rely on it. */
     if (token->kind == PROMELA_T_DECREMENT && here(x) == '>') {
       token->kind = PROMELA_T_ARROW;
       step(x);
@@ -207,7 +207,8 @@ static bool lex_sign(struct promela_lexer *x, struct promela_token *token, uint3
   return false;
 }
 
-/* Bytes of no sign: all that follow one another, so that a binary file is one token. */
+/* An unknown byte and all unprintable bytes after it form one token, so that a binary file does
+ * not yield a token per byte. */
 static void lex_other(struct promela_lexer *x, struct promela_token *token, uint32_t begin) {
   token->kind = PROMELA_T_OTHER;
   step(x);

@@ -1,10 +1,10 @@
-/* macro.c - the expansion of macros.
+/* macro.c - macro expansion.
  *
- * Expansion is by a stack of token lists. A macro is busy while its list is on the
- * stack; its name, found meanwhile, is final: that is the rule against recursion
- * (C17, 6.10.3.4). Arguments are expanded by themselves, after a barrier. Every
- * token that is moved counts, so that macros that double each other end in a
- * message and not in the memory.
+ * Expansions are read from a stack of token lists (contexts). A macro is busy while its list is
+ * on the stack, and an occurrence of its name during that time is marked `no_expand`. This is
+ * C's rule against recursion (C17, 6.10.3.4). Arguments are expanded in isolation, in a barrier
+ * context. Every copied token is counted, so that exponentially growing macros cause an error
+ * rather than exhaust memory.
  */
 #include "lang/promela/text/preprocess.h"
 
@@ -26,7 +26,7 @@ static void pop(struct promela_preprocessor *pp) {
   promela_pp_release(pp, top->own, top->capacity);
 }
 
-/* The list to read from, or NULL if it is the file. Lists read to their end leave. */
+/* Pops exhausted contexts and returns the one to read from, or NULL to read from the file. */
 static struct promela_context *current(struct promela_preprocessor *pp) {
   while (pp->contexts.n > 0) {
     struct promela_context *top = &pp->contexts.at[pp->contexts.n - 1];
@@ -52,7 +52,7 @@ static void put_back(struct promela_preprocessor *pp, struct promela_token token
   push(pp, copy, 1, NULL, false);
 }
 
-/* Takes an opening parenthesis, if that is next. */
+/* Consumes the next token if it is an opening parenthesis. */
 static bool take_open(struct promela_preprocessor *pp) {
   struct promela_context *top = current(pp);
   if (top != NULL && top->i == top->n)
@@ -64,7 +64,7 @@ static bool take_open(struct promela_preprocessor *pp) {
   return false;
 }
 
-/* Work done; false when it is too much. */
+/* Counts n copied tokens. Reports an error and returns false beyond PROMELA_MAX_WORK. */
 static bool count(struct promela_preprocessor *pp, uint32_t n,
                   const struct promela_token *use) {
   pp->work += n;
@@ -81,15 +81,16 @@ static struct promela_macro *macro_of(struct promela_preprocessor *pp,
   return token->kind == PROMELA_T_NAME ? promela_pp_find(pp, token->text, token->length) : NULL;
 }
 
-/* Makes the place of a macro's use one that ends with its closing parenthesis. */
+/* Extends the span of a macro call to its closing parenthesis. */
 static void reach(struct promela_token *use, const struct promela_token *close) {
   if (close->kind == PROMELA_T_CLOSE && close->place.span.source == use->place.span.source &&
       close->place.span.end > use->place.span.end)
     use->place.span.end = close->place.span.end;
 }
 
-/* One argument, up to a comma (unless it is the rest) or the closing parenthesis, to which
- * the use then reaches. Gives what ended it. */
+/* Reads one argument, up to a comma or the closing parenthesis. The variable arguments
+ * (`is_varargs`) include their commas. Returns the kind of the terminating token, or
+ * PROMELA_T_END after an error. */
 static enum promela_token_kind read_argument(struct promela_preprocessor *pp,
                                              struct promela_token *use, bool is_rest,
                                              struct promela_tokens *out) {
@@ -118,7 +119,7 @@ static enum promela_token_kind read_argument(struct promela_preprocessor *pp,
   }
 }
 
-/* All arguments of a call whose parenthesis was taken. */
+/* Reads all arguments after the opening parenthesis. Returns false after an error. */
 static bool read_arguments(struct promela_preprocessor *pp, const struct promela_macro *macro,
                            struct promela_token *use, struct promela_arguments *into) {
   const uint32_t wanted = macro->parameters.n;
@@ -155,7 +156,8 @@ static void release_arguments(struct promela_preprocessor *pp,
   }
 }
 
-/* Puts the expansion of a macro's use on the stack. False if it is no use. */
+/* Pushes the expansion of a macro call. Returns false after an error, or if the name of a
+ * function-like macro is not followed by a parenthesis. */
 static bool expand_use(struct promela_preprocessor *pp, struct promela_macro *macro,
                        struct promela_token *use) {
   if (macro->is_function && !take_open(pp))
@@ -196,7 +198,7 @@ static const char *string_literal(struct arena *arena, const char *text) {
   return literal;
 }
 
-/* __LINE__, __FILE__ and __COUNTER__; false for any other name. */
+/* Expands __LINE__, __FILE__ or __COUNTER__ in place. Returns false for any other name. */
 static bool expand_special(struct promela_preprocessor *pp, struct promela_token *token) {
   const struct span span = token->place.span;
   const char *text;
@@ -227,7 +229,7 @@ struct promela_token promela_pp_next(struct promela_preprocessor *pp) {
       token.newline = true;
       pp->has_crossed = false;
     }
-    /* The line's end before a macro that expands to nothing counts for what follows. */
+    /* A line end before a macro that expands to nothing passes to the next token. */
     token.newline |= newline;
     token.space |= space;
     if (pp->failed)

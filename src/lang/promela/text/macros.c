@@ -1,4 +1,4 @@
-/* macros.c - the macros by name: a growing hash table with chains. */
+/* macros.c - the macro table, a growing hash table with chaining, and error reporting. */
 #include "lang/promela/text/preprocess.h"
 
 #include <stdio.h>
@@ -62,7 +62,7 @@ static void grow(struct promela_preprocessor *pp) {
     }
 }
 
-/* A later definition comes before an earlier one. */
+/* The new macro goes to the front of its chain, so it hides any earlier one of that name. */
 void promela_pp_define(struct promela_preprocessor *pp, struct promela_macro *macro) {
   if (pp->n_defined++ == pp->n_buckets)
     grow(pp);

@@ -1,14 +1,14 @@
-/* paste.c - the body of a macro with its parameters replaced, # and ## done.
+/* paste.c - argument substitution in a macro body, and the operators # and ##.
  *
- * C17, 6.10.3.1 to 6.10.3.3: a parameter beside # or ## stands for its argument as
- * written, any other for the argument after expansion.
+ * Following C17, 6.10.3.1 to 6.10.3.3, a parameter next to # or ## is replaced by its argument
+ * as written, and any other by the expanded argument.
  */
 #include "lang/promela/text/preprocess.h"
 
 #include <ctype.h>
 #include <string.h>
 
-/* Which parameter a token of the body names, or UINT32_MAX. */
+/* The index of the parameter that a body token names, or UINT32_MAX. */
 static uint32_t parameter_of(const struct promela_macro *macro,
                              const struct promela_token *token) {
   if (token->kind == PROMELA_T_NAME)
@@ -20,7 +20,7 @@ static uint32_t parameter_of(const struct promela_macro *macro,
   return UINT32_MAX;
 }
 
-/* A string that spells an argument. */
+/* The # operator: turns an argument into a string literal. */
 static struct promela_token stringify(struct promela_preprocessor *pp,
                                       const struct promela_tokens *argument) {
   size_t room = 3;
@@ -59,7 +59,7 @@ static bool is_c_token(const char *text) {
   return *text == '\0';
 }
 
-/* Joins the last token with another. */
+/* The ## operator: joins `right` to `left`. It is an error if the result is not one token. */
 static void paste(struct promela_preprocessor *pp, struct promela_token *left,
                   const struct promela_token *right, struct span where) {
   const uint32_t length = left->length + right->length;
@@ -95,7 +95,8 @@ struct builder {
   bool space;      /* white space precedes the next token */
 };
 
-/* What a token of the body stands for. */
+/* Returns the *n tokens that replace a body token: its argument if it is a parameter, else the
+ * token itself. An argument is expanded on first use. */
 static const struct promela_token *operand(struct builder *b, const struct promela_token *token,
                                            bool as_written, uint32_t *n) {
   const uint32_t i = parameter_of(b->macro, token);
@@ -113,9 +114,8 @@ static const struct promela_token *operand(struct builder *b, const struct prome
   return list->at;
 }
 
-/* A token of the body has the place where the macro is used; one of an argument where it was
- * written.
- */
+/* Appends a copy of the token. A body token gets the position of the macro call, while an
+ * argument token keeps its own. */
 static void add(struct builder *b, const struct promela_token *token, bool is_argument) {
   struct promela_token *copy = promela_pp_add(b->pp, b->out);
   *copy = *token;
@@ -180,6 +180,7 @@ static uint32_t optional_end(const struct promela_macro *macro, uint32_t i) {
   return 0;
 }
 
+/* Whether the variable arguments expand to at least one token. */
 static bool has_rest(struct builder *b) {
   uint32_t n;
   operand(b, &b->macro->parameters.at[b->macro->parameters.n - 1], false, &n);

@@ -1,9 +1,9 @@
-/* pool.c - lists of tokens that the preprocessor is done with, to be used again.
+/* pool.c - recycles the preprocessor's token lists.
  *
- * Macros inside macros move the same tokens from list to list, level by level, and only the
- * last list is kept. Without this a text of a few kilobytes that expands to a hundred thousand
- * tokens takes ten times the memory of what it expands to. Lists double as they grow, so there
- * are few sizes, and for each a chain of free ones.
+ * Nested macros copy the same tokens from list to list at every level, and only the last list
+ * is kept. Without recycling, a few kilobytes of text that expand to a hundred thousand tokens
+ * need ten times the memory of the result. Lists grow by doubling, so there are few size
+ * classes. Each has a free list, linked through the first bytes of the lists.
  */
 #include "lang/promela/text/preprocess.h"
 

@@ -1,9 +1,10 @@
-/* preprocess.c - the preprocessor as a whole: what -D says, then the text. */
+/* preprocess.c - the preprocessor's driver: defines the -D macros, expands the text, and warns
+ * of -D macros that were never used. */
 #include "lang/promela/text/preprocess.h"
 
 #include <string.h>
 
-/* -D NAME or NAME=VALUE: its macro, or NULL after a mistake. */
+/* Defines the macro of -D NAME or -D NAME=VALUE. Returns NULL after an error. */
 static struct promela_macro *define_from_outside(struct promela_preprocessor *pp,
                                                  const char *define) {
   char *text = strchr(define, '=') == NULL ? arena_printf(pp->kept, "%s 1", define)
@@ -31,8 +32,8 @@ static struct promela_macro *define_from_outside(struct promela_preprocessor *pp
   return macro;
 }
 
-/* The name in the model that looks most like it, or NULL: macros, names that directives ask
- * about, and what no macro has replaced. */
+/* The name most similar to that of `wrong`, or NULL. The candidates are the macros used, the
+ * names tested by directives, and the names in the output. */
 static const char *closest(struct promela_preprocessor *pp, const struct promela_macro *wrong,
                            const struct promela_tokens *out) {
   struct {
@@ -52,7 +53,7 @@ static const char *closest(struct promela_preprocessor *pp, const struct promela
   return diag_closest(wrong->name, names.at, names.n);
 }
 
-/* What takes the place of a macro with which Spin's users compile pan.c, or NULL. */
+/* The option that replaces a compile-time macro of Spin's pan.c, or NULL. */
 static const char *instead_of(const char *name) {
   static const char *const option[][2] = {
       {"COLLAPSE", "--store collapse"}, {"MA", "--store automaton"},
@@ -99,7 +100,7 @@ static bool preprocess(struct promela_preprocessor *pp, const struct source *sou
     if (out->n >= PROMELA_MAX_TOKENS)
       return promela_pp_fail(pp, token.place.span, "the model has more than %u tokens",
                              PROMELA_MAX_TOKENS);
-    *ARENA_PUSH(pp->texts, out) = token; /* alone in its arena it grows in place */
+    *ARENA_PUSH(pp->texts, out) = token; /* at the end of its arena, the array grows in place */
     if (token.kind != PROMELA_T_END)
       continue;
     for (uint32_t i = 0; i < defines.n; i++)

@@ -1,65 +1,65 @@
-/* preprocess.h - what the parts of the preprocessor share.
+/* preprocess.h - internal interface of the built-in C preprocessor.
  *
- * The first mistake ends it: what follows a wrong directive means nothing.
+ * Preprocessing stops at the first error, since the text after a bad directive is unreliable.
  */
 #ifndef CAIRN_LANG_PROMELA_TEXT_PREPROCESS_H
 #define CAIRN_LANG_PROMELA_TEXT_PREPROCESS_H
 
 #include "lang/promela/text/token.h"
 
-#define PROMELA_SIZES 24u /* of lists of tokens */
+#define PROMELA_SIZES 24u /* size classes of token lists */
 
 struct promela_macro {
   const char *name;
   uint32_t length;
   struct span definition;                 /* the name in its #define */
   bool is_function, is_variadic, is_busy; /* busy: being expanded */
-  bool is_used;                           /* the text has named it */
-  bool is_overridden;                     /* of -D: the text has defined it differently */
+  bool is_used;                           /* the text has referred to it */
+  bool is_overridden; /* a -D macro that the text has redefined differently */
   struct promela_tokens parameters, body;
   struct promela_macro *next; /* in its bucket */
 };
 
-/* Tokens to be read before the file goes on: the body of a macro, an argument. */
+/* A token list that is read before the rest of the file: a macro expansion or an argument. */
 struct promela_context {
   const struct promela_token *at;
   uint32_t n, i;
-  struct promela_macro *macro; /* busy as long as this is here, or NULL */
-  struct promela_token *own;   /* the list, if nobody needs it once it is read to its end; */
-  uint32_t capacity;           /* 0: it is another's */
-  bool is_barrier;             /* nothing after it is read: an argument by itself */
+  struct promela_macro *macro; /* busy while this context is on the stack, or NULL */
+  struct promela_token *own;   /* released to the pool when the context is popped */
+  uint32_t capacity;           /* of `owned`; 0: the list is borrowed */
+  bool is_barrier;             /* reading stops at its end: an argument expanded in isolation */
 };
 
-/* An #if that is open. */
+/* An open #if. */
 struct promela_condition {
   struct span span;
-  bool is_active, was_active; /* this group is read; one of its groups was */
+  bool is_active, was_active; /* the current branch is taken; some branch was taken */
   bool is_outer_active, in_else;
 };
 
 struct promela_file {
   struct promela_lexer lexer;
-  uint32_t n_conditions; /* open when it was entered */
+  uint32_t n_conditions; /* #ifs that were open when the file was entered */
 };
 
 struct promela_preprocessor {
-  struct arena *arena; /* given back at the end */
-  struct arena *texts; /* of the tokens, and their texts: until they have been read */
-  struct arena *kept;  /* for texts, to which messages and the model refer */
+  struct arena *arena; /* scratch memory, freed when preprocessing ends */
+  struct arena *texts; /* output tokens and their spellings, needed until parsing ends */
+  struct arena *kept;  /* source files, to which diagnostics and the model refer */
   struct diag *diag;
-  /* Parts that need each other: set by promela_preprocess(). */
+  /* promela_pp_raw() and promela_pp_expand(), called indirectly to avoid a dependency cycle. */
   struct promela_token (*raw)(struct promela_preprocessor *);
   void (*expand)(struct promela_preprocessor *, const struct promela_token *, uint32_t n,
                  struct promela_tokens *out);
-  struct promela_defines given; /* its sequels are those that are still to be read */
+  struct promela_defines given; /* `appended` shrinks as its files are entered */
   bool failed;
   bool has_crossed; /* a macro's arguments ended on a later line than its name */
   uint32_t work, depth, n_opened;
   uint32_t counter; /* next value of __COUNTER__ */
   struct promela_macro **bucket;
   uint32_t n_buckets, n_defined;
-  struct promela_macro **outside; /* by -D, given.n of them; NULL until all are defined */
-  struct promela_token *pool[PROMELA_SIZES]; /* by size, lists that are free: pool.c */
+  struct promela_macro **outside; /* the options.n macros of -D; NULL until all are defined */
+  struct promela_token *pool[PROMELA_SIZES]; /* free lists by size class (pool.c) */
   struct {
     struct promela_context *at;
     uint32_t n, capacity;
@@ -75,7 +75,7 @@ struct promela_preprocessor {
   struct {
     const char **at;
     uint32_t n, capacity;
-  } asked; /* names of which a directive asked whether they are defined */
+  } asked; /* names tested by #ifdef or `defined` */
   struct {
     const char **at;
     uint32_t n, capacity;
@@ -84,22 +84,22 @@ struct promela_preprocessor {
 
 /* ---- pool.c ---- */
 
-/* A new last token of a list, of any content. */
+/* Appends an uninitialised token to the list and returns it. */
 struct promela_token *promela_pp_add(struct promela_preprocessor *, struct promela_tokens *);
-/* Nobody looks at this list any more. */
+/* Returns a list's storage to the pool. */
 void promela_pp_release(struct promela_preprocessor *, struct promela_token *,
                         uint32_t capacity);
 
 /* ---- macros.c ---- */
 
-/* Reports the first mistake and marks the failure. Returns false. */
+/* Reports an error unless one was reported before, and sets `failed`. Returns false. */
 bool promela_pp_fail(struct promela_preprocessor *, struct span, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
-/* Counts as a use of it. */
+/* Looks up a macro and marks it as used. Returns NULL if it is not defined. */
 struct promela_macro *promela_pp_find(const struct promela_preprocessor *, const char *name,
                                       uint32_t length);
-/* For #ifdef and the like: the name is kept, to be suggested. */
+/* The test of #ifdef and `defined`. Records the name for spelling suggestions. */
 bool promela_pp_is_defined(struct promela_preprocessor *, const struct promela_token *name);
 void promela_pp_define(struct promela_preprocessor *, struct promela_macro *);
 void promela_pp_undefine(struct promela_preprocessor *, const struct promela_token *name);
@@ -108,7 +108,7 @@ void promela_pp_undefine(struct promela_preprocessor *, const struct promela_tok
 
 /* The next token with macros expanded. */
 struct promela_token promela_pp_next(struct promela_preprocessor *);
-/* Expands a list by itself. */
+/* Expands a token list in isolation and appends the result to `out`. */
 void promela_pp_expand(struct promela_preprocessor *, const struct promela_token *, uint32_t n,
                        struct promela_tokens *out);
 
@@ -120,24 +120,25 @@ struct promela_arguments {
   bool *is_expanded;
 };
 
-/* The body with its parameters replaced, # and ## done. `use` is the macro's name where it
- * is used; its place becomes that of the body's tokens. */
+/* Appends the macro's body to `out`, with parameters replaced and # and ## applied. The body's
+ * tokens get the position of `use`, the macro's name at the call. */
 void promela_pp_substitute(struct promela_preprocessor *, const struct promela_macro *,
                            struct promela_arguments *, const struct promela_token *use,
                            struct promela_tokens *out);
 
 /* ---- directive.c ---- */
 
-/* The next token of the text, after the directives before it are done. */
+/* The next unexpanded token of the file. Executes any directives before it. */
 struct promela_token promela_pp_raw(struct promela_preprocessor *);
+/* Pushes a file on the include stack. */
 bool promela_pp_enter(struct promela_preprocessor *, const struct source *);
-/* NAME VALUE as after #define. */
+/* Defines a macro from the tokens that follow #define. */
 void promela_pp_read_define(struct promela_preprocessor *, const struct promela_token *,
                             uint32_t n, struct span where);
 
 /* ---- condition.c ---- */
 
-/* The value of what follows #if. */
+/* Evaluates the tokens that follow #if. Returns false after an error, too. */
 bool promela_pp_condition(struct promela_preprocessor *, const struct promela_token *,
                           uint32_t n, struct span where);
 

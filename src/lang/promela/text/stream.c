@@ -1,10 +1,9 @@
-/* stream.c - the tokens as the parser sees them: inlines entered, semicolons put in.
+/* stream.c - the parser's token stream: expands inlines and inserts implied semicolons.
  *
- * A call of an inline goes on in the tokens of its body, with the arguments' tokens
- * in place of the parameters. The rules for semicolons that may be left out are Spin's:
- * after `}` and `else` where there is none, and at the end of a line inside of a body
- * after a token that can end a statement. A separator before another one or before
- * `}` is dropped.
+ * After a call of an inline, reading continues in its body, with the arguments' tokens in place
+ * of the parameters. Semicolons are implied by Spin's rules: after `}` and `else`, and inside a
+ * body at the end of a line whose last token can end a statement. A separator before another
+ * separator or before `}` is dropped.
  */
 #include "lang/promela/parse/parser.h"
 
@@ -31,7 +30,7 @@ static void leave_frame(struct promela_parser *p) {
     top->in->is_busy = false;
 }
 
-/* The argument that a name in an inline's body stands for, or NULL. */
+/* The argument that replaces a name in an inline's body, or NULL. */
 static struct promela_tokens *argument_of(const struct promela_frame *frame,
                                           const struct promela_token *token) {
   if (frame->in == NULL || token->kind != PROMELA_T_NAME)
@@ -50,7 +49,7 @@ static struct promela_token end_token(const struct promela_parser *p) {
   return token;
 }
 
-/* The next token of the innermost text; words and names are kept apart. */
+/* The next token of the innermost frame, with parameters replaced and keywords classified. */
 static struct promela_token read_token(struct promela_parser *p) {
   while (!p->stopped) {
     struct promela_frame *top = &p->frames.at[p->frames.n - 1];
@@ -70,8 +69,8 @@ static struct promela_token read_token(struct promela_parser *p) {
       token.space = top->first_space;
       top->is_first = false;
     }
-    /* A body that calls the next inline twice doubles the text at each level, so it is not the
-     * depth that has to be bounded. */
+    /* Inlines that each call the next one twice grow exponentially, so a limit on the depth is
+     * not enough. */
     if (++p->n_read > PROMELA_MAX_TOKENS) {
       promela_error(p, token.place, "inlines expand to more than %u tokens",
                     PROMELA_MAX_TOKENS);
@@ -80,7 +79,7 @@ static struct promela_token read_token(struct promela_parser *p) {
     }
     if (token.kind == PROMELA_T_STAR && top->at < top->end && !top->at->space &&
         top->at->kind == PROMELA_T_SLASH) {
-      /* The end of a comment that was inside of a comment. */
+      /* Left over from an attempt to nest comments. */
       diag_warning(p->diag, token.place.span, "this '*/' closes no comment; it is ignored");
       top->at++;
       continue;
@@ -91,9 +90,9 @@ static struct promela_token read_token(struct promela_parser *p) {
         token.kind = promela_word(token.text, token.length);
       return token;
     }
-    /* The argument has a frame of its own, without parameters: names in it are those of the
-     * caller, though they may be called like a parameter. Whether a line or a space is in front
-     * of it is asked of the place where it is put in. */
+    /* The argument gets its own frame, without parameters: its names are the caller's, even if
+     * spelled like a parameter. Its first token inherits the white space before the
+     * parameter. */
     struct promela_place *place = ARENA_NEW(p->arena, struct promela_place);
     *place = token.place;
     if (token.use.source != NULL)
@@ -135,8 +134,8 @@ static bool may_end_statement(enum promela_token_kind kind) {
   }
 }
 
-/* Tokens that only go on with what is before them: a line may begin with one. Minus and `!` are
- * not among them, for an expression may begin with either. */
+/* Tokens that continue the previous line, so that no semicolon is implied before them. `-` and
+ * `!` are excluded, because either can begin an expression. */
 static bool goes_on(enum promela_token_kind kind) {
   switch (kind) {
   case PROMELA_T_SEMICOLON:
@@ -209,7 +208,7 @@ static bool is_separator(enum promela_token_kind kind) {
   return kind == PROMELA_T_SEMICOLON || kind == PROMELA_T_ARROW;
 }
 
-/* Whether a separator was left out before this token. */
+/* Whether a separator is implied before this token. */
 static bool lacks_separator(const struct promela_parser *p, const struct promela_token *token) {
   if (p->last == PROMELA_T_ELSE)
     return !is_separator(token->kind) && token->kind != PROMELA_T_FI;
@@ -224,7 +223,7 @@ static void hold(struct promela_parser *p, struct promela_token token) {
   p->has_held = true;
 }
 
-/* The next token, separators put in and superfluous ones left out. */
+/* The next token, with implied separators inserted and redundant ones dropped. */
 static struct promela_token next_token(struct promela_parser *p) {
   struct promela_token token;
   if (p->has_held) {
@@ -305,12 +304,13 @@ bool promela_enter_inline(struct promela_parser *p, struct promela_inline *in,
                                   .call = call,
                                   .target = target};
   in->is_busy = true;
-  /* What is in front of the body is the call, which ends no statement yet: no separator. */
+  /* The call's closing parenthesis must not imply a separator before the body. */
   p->last = p->last_token = PROMELA_T_SEMICOLON;
   return true;
 }
 
-/* Reads up to the bracket that closes the one just read. */
+/* Collects the tokens up to the bracket that matches the one just read. Returns false after an
+ * error. */
 static bool collect(struct promela_parser *p, enum promela_token_kind open,
                     enum promela_token_kind close, struct promela_tokens *out) {
   const struct promela_place place = p->token.place;

@@ -1,8 +1,8 @@
-/* token.h - the words of Promela, and where they come from.
+/* token.h - Promela tokens and their source positions.
  *
- * One token type serves all stages: raw text (lexer.c), the preprocessor (preprocess.h),
- * semicolons and inlines (stream.c), the parser. The preprocessor runs over the whole text
- * first and leaves an array of tokens.
+ * One token type serves all stages: the lexer (lexer.c), the preprocessor (preprocess.h),
+ * semicolon insertion and inline expansion (stream.c), and the parser. The preprocessor runs
+ * over the whole text first and produces an array of tokens.
  */
 #ifndef CAIRN_LANG_PROMELA_TEXT_TOKEN_H
 #define CAIRN_LANG_PROMELA_TEXT_TOKEN_H
@@ -10,13 +10,13 @@
 #include "base/diag.h"
 #include "lang/promela/parse/ast.h"
 
-/* Limits. Each has one message. */
+/* Limits. Exceeding one is an error. */
 #define PROMELA_MAX_NAME   1000u      /* bytes of a name */
 #define PROMELA_MAX_TOKENS (2u << 20) /* after preprocessing, and after inlining */
-#define PROMELA_MAX_WORK   (4u << 20) /* tokens moved by macros */
-#define PROMELA_MAX_MACROS 200u       /* macros inside macros, calls inside calls */
-#define PROMELA_MAX_FILES  50u        /* includes inside includes */
-#define PROMELA_MAX_OPENED 2000u      /* includes in all */
+#define PROMELA_MAX_WORK   (4u << 20) /* tokens copied during macro expansion */
+#define PROMELA_MAX_MACROS 200u       /* depth of macro or inline calls */
+#define PROMELA_MAX_FILES  50u        /* depth of #include */
+#define PROMELA_MAX_OPENED 2000u      /* total number of includes */
 
 enum promela_token_kind {
   PROMELA_T_END,
@@ -24,13 +24,13 @@ enum promela_token_kind {
   PROMELA_T_NUMBER,
   PROMELA_T_CHAR,
   PROMELA_T_STRING,
-  PROMELA_T_OTHER, /* a byte, or a run of them, that means nothing here */
-  /* signs; each is spelled in lexer.c */
-  PROMELA_T_OPEN, /* ( */
+  PROMELA_T_OTHER, /* bytes that form no Promela token */
+  /* punctuators, spelled in lexer.c */
+  PROMELA_T_OPEN,
   PROMELA_T_CLOSE,
-  PROMELA_T_OPEN_INDEX, /* [ */
+  PROMELA_T_OPEN_INDEX,
   PROMELA_T_CLOSE_INDEX,
-  PROMELA_T_OPEN_BLOCK, /* { */
+  PROMELA_T_OPEN_BLOCK,
   PROMELA_T_CLOSE_BLOCK,
   PROMELA_T_COMMA,
   PROMELA_T_SEMICOLON,
@@ -45,7 +45,7 @@ enum promela_token_kind {
   PROMELA_T_ASSIGN,
   PROMELA_T_INCREMENT,
   PROMELA_T_DECREMENT,
-  PROMELA_T_SEND, /* !: also not */
+  PROMELA_T_SEND, /* !, also logical negation */
   PROMELA_T_SORTED_SEND,
   PROMELA_T_RECEIVE,
   PROMELA_T_RANDOM_RECEIVE,
@@ -68,7 +68,7 @@ enum promela_token_kind {
   PROMELA_T_BOR,
   PROMELA_T_AND,
   PROMELA_T_OR,
-  /* words; each is spelled in words.c. Before the parser they are names. */
+  /* keywords, spelled in words.c; they are names until stream.c classifies them */
   PROMELA_T_ACTIVE,
   PROMELA_T_ASSERT,
   PROMELA_T_ATOMIC,
@@ -136,8 +136,9 @@ enum promela_token_kind {
   PROMELA_TOKENS
 };
 
-/* Where the user finds a token (see ast.h), and where it is spelled if that is in
- * the definition of a macro (else the source is NULL). */
+/* The source position of a token. `span` is the text shown to the user (see ast.h). `spelled`
+ * lies in the macro definition that the token came from; its source is NULL if there is
+ * none. */
 struct promela_place {
   struct span span, spelled;
   const struct promela_call *call;
@@ -148,13 +149,14 @@ struct promela_token {
   uint32_t length;
   const char *text; /* the spelling, without a NUL */
   struct promela_place place;
-  struct span use; /* of an argument of a macro: the whole use in that text, else no place */
-  /* Of an argument of an inline: the parameter that it replaces. */
+  /* in a macro argument: the whole macro call, if in the same file; else empty */
+  struct span use;
+  /* In an argument of an inline: the position of the parameter that it replaces. */
   const struct promela_place *stands_for;
-  bool space, newline; /* white space, a line's end before it */
-  bool below;          /* on a later line, be it after a comment or a joined line */
-  bool is_final;       /* a macro's name that is not expanded any more */
-  bool implied;        /* a semicolon that was left out */
+  bool space, newline; /* preceded by white space; by a line end */
+  bool below;          /* like `newline`, but counts line ends in comments and splices too */
+  bool is_final;       /* a macro name that must not be expanded again */
+  bool implied;        /* an inserted semicolon */
 };
 
 struct promela_tokens {
@@ -169,19 +171,19 @@ struct promela_lexer {
   struct diag *diag;
   struct arena *arena;
   uint32_t at, last_end;
-  bool skipping; /* in text that #if leaves out: nothing is reported */
-  bool failed;   /* something was reported that makes more messages pointless */
+  bool skipping; /* in text that #if excludes: nothing is reported */
+  bool failed;   /* an error was reported; further ones are suppressed */
 };
 
-/* The next raw token; at the end PROMELA_T_END with `newline`. Words are names. */
+/* The next raw token, or PROMELA_T_END with `newline` set. Keywords are returned as names. */
 struct promela_token promela_lex(struct promela_lexer *);
 
-/* How a kind is written, or what it is. */
+/* The spelling of a token kind, or a description such as "a number". */
 const char *promela_token_name(enum promela_token_kind);
 
 /* ---- words.c ---- */
 
-/* What a name means in the language: a word's kind, or NAME. */
+/* The kind of the keyword with this spelling, or PROMELA_T_NAME. */
 enum promela_token_kind promela_word(const char *text, uint32_t length);
 const char *promela_word_name(enum promela_token_kind);
 
@@ -191,7 +193,7 @@ static inline bool promela_is_word(enum promela_token_kind kind) {
 
 bool promela_spells(const struct promela_token *, const char *text);
 
-/* The tokens as text: on one line (`lines` false) or with their line ends. */
+/* Joins tokens into text. Line ends are kept only if `lines` is set. */
 const char *promela_join(struct arena *, const struct promela_token *, uint32_t n, bool lines);
 
 /* ---- preprocess.c ---- */
@@ -199,14 +201,14 @@ const char *promela_join(struct arena *, const struct promela_token *, uint32_t 
 struct promela_defines { /* what the command line adds to the text */
   const char *const *at; /* "NAME" or "NAME=VALUE" */
   uint32_t n;
-  const char *const *folder;          /* for #include */
-  const struct source *const *sequel; /* texts that follow the model */
+  const char *const *folder;          /* directories of -I */
+  const struct source *const *sequel; /* files read after the model */
   uint32_t n_folders, n_sequels;
 };
 
-/* Runs the preprocessor. False after an error. The last token is an END. The tokens are in an
- * arena inside of the one given, *tokens, which may be closed when nobody reads them any more.
- */
+/* Runs the preprocessor; returns false after an error. The last token is PROMELA_T_END. The
+ * tokens live in *tokens, a new child of the given arena, which the caller may close after
+ * parsing. */
 bool promela_preprocess(struct arena *, struct diag *, const struct source *,
                         struct promela_defines, struct promela_tokens *, struct arena **tokens);
 

@@ -1,6 +1,6 @@
-/* words.c - the words of the language, and tokens back into text.
+/* words.c - the keywords, and conversion of tokens back to text.
  *
- * The words are found by binary search; they are in the order of their bytes.
+ * The keyword table is sorted by byte value for binary search.
  */
 #include "lang/promela/text/token.h"
 
