@@ -1,14 +1,13 @@
-/* checks.c - what is printed around expressions: temporaries, checks that can fail, and
- * cells of the state vector.
+/* checks.c - prints temporaries, run-time checks and accesses to the state vector.
  *
- * What a failed check does depends on where it is printed: see emit_escape(). Which row a cell
- * is read from depends on whether the event has written its variable already.
+ * What a failed check does depends on its context; see emit_escape(). The vector that a cell is
+ * read from depends on whether the event has already written its variable.
  */
 #include "native/emit/emit.h"
 
 #include <stdio.h>
 
-/* ---- temporaries and checks -------------------------------------------------------- */
+/* ---- temporaries and checks ---- */
 
 void emit_spill(struct emit *e, size_t from) {
   char head[40], name[16];
@@ -52,7 +51,7 @@ void emit_check_fault(struct emit *e, const struct emit_context *in, const char 
   emit_line(e, "}");
 }
 
-/* ---- cells ------------------------------------------------------------------------- */
+/* ---- cells ---- */
 
 static bool is_written(const struct emit *e, uint32_t slot) {
   return e->written[e->shape->slot[slot].variable] == e->event;
